@@ -95,10 +95,13 @@ export function completeVersion(text: string): string {
 }
 
 /** @returns undefined unless the text is a version of Confluent Platform */
-export const explainStandIn = (text: string): string | undefined =>
-  isConfluentVersion(text)
-    ? `Apache Kafka ${completeVersion(text)} stands in for Confluent Platform ${text}, which is based on Kafka ${findApacheRelease(text)} but has its own patches`
-    : undefined;
+export function explainStandIn(text: string): string | undefined {
+  if (!isConfluentVersion(text)) return undefined;
+  const [version, release] = [completeVersion(text), findApacheRelease(text)];
+  return explainUnsupported('kraft', version) === undefined
+    ? `Apache Kafka ${version} stands in for Confluent Platform ${text}, which is based on Kafka ${release} but has its own patches`
+    : `Confluent Platform ${text} is based on Apache Kafka ${release}`;
+}
 
 /**
  * The version under which an image of Confluent itself runs.

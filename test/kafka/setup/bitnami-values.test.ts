@@ -45,10 +45,6 @@ test.each<[object, object]>([
     { replicaCount: 3, numPartitions: 3, ...tag('3.3.1') },
     { mode: 'zk', brokers: 3, voters: 1 },
   ],
-  [
-    { replicaCount: 3, numPartitions: 3 },
-    { mode: undefined, brokers: 3 },
-  ],
   [{ kafka: { controller: { replicaCount: 5 } }, shop: { replicaCount: 2 } }, { brokers: 5 }],
   [{ kind: 'HelmRelease', spec: { values: { controller: { replicaCount: 1 } } } }, { brokers: 1 }],
 ])('%j deploys %j', (values, expected) => {
@@ -58,8 +54,8 @@ test.each<[object, object]>([
 const variable = { extraEnvVars: [{ name: 'KAFKA_CFG_NUM_PARTITIONS', value: '7' }] };
 
 test.each<[object, string | undefined]>([
-  [{ numPartitions: 2 }, '2'],
-  [{ numPartitions: 2, ...variable }, '7'],
+  [{ numPartitions: 2, zookeeper }, '2'],
+  [{ numPartitions: 2, zookeeper, ...variable }, '7'],
   [{ numPartitions: 2, controller: {} }, undefined],
   [{ controller: {}, ...variable }, undefined],
   [{ extraConfig: 'num.partitions=3', controller: { extraConfig: 'num.partitions=4' } }, '4'],
@@ -94,7 +90,7 @@ test('version 32 replaces the voters with bootstrap servers, unless kraftVersion
   expect(listQuorumKeys(tag('3.9.0'))).toEqual(['controller.quorum.voters']);
   expect(listQuorumKeys(tag('4.0.0'))).toEqual(['controller.quorum.bootstrap.servers']);
   expect(listQuorumKeys({ kraftVersion: 0 })).toEqual(['controller.quorum.voters']);
-  expect(listQuorumKeys({})).toEqual([]);
+  expect(listQuorumKeys({ kraft: { enabled: true } })).toEqual([]);
 });
 
 test('each pod has its id, its storage and its stop timeout', () => {
@@ -112,6 +108,11 @@ test('each pod has its id, its storage and its stop timeout', () => {
   ]);
   expect(stopTimeout).toEqual({ ms: 300_000, field: 'terminationGracePeriodSeconds', isDefault: false });
 });
+
+test.each([{ replicaCount: 3, numPartitions: 3 }, { auth: { clientProtocol: 'plaintext' } }])(
+  '%j deploys another cluster with each version of the chart',
+  (values) => expect(() => read(values)).toThrow(/helm get values/),
+);
 
 test('a template is refused only in a setting', () => {
   const text = 'controller:\n  podLabels:\n    team: "{{ .Release.Name }}"\n';

@@ -6,10 +6,13 @@ test.each([
   ['7.7.1', '3.7.2'],
   ['7.9', '3.9.2'],
   ['8.0.0', '4.0.2'],
-  ['7.0.1', '3.0.0'],
 ])('Confluent Platform %s is Kafka %s', (written, version) => {
   expect(completeVersion(written)).toBe(version);
   expect(explainStandIn(written)).toContain(version);
+});
+
+test('nothing stands in for a platform that is too old', () => {
+  expect(explainStandIn('7.2.1')).toMatch(/is based on Apache Kafka 3\.2$/);
 });
 
 test.each(['3.9.1', '5.0.0', 'kraft'])('%s stays as it is', (written) => {

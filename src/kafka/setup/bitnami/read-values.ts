@@ -86,7 +86,11 @@ function isOfChart(values: unknown): boolean {
   // A mirror keeps the name of the image.
   if (repository && !/(?<!apache\/|strimzi\/|cp-)kafka$/.test(`${repository}`)) return false;
   if (foreignKeys.some((key) => key in values)) return false;
-  return ownKeys.some((key) => key in values) || hasNamedListeners(values);
+  return (
+    ownKeys.some((key) => key in values) ||
+    hasNamedListeners(values) ||
+    Boolean(getValue(values, 'auth', 'clientProtocol'))
+  );
 }
 
 const hasNamedListeners = (values: Values): boolean =>
@@ -121,15 +125,16 @@ function findChartVersions(values: Values, kafkaVersion: string | undefined): Ch
     kafkaVersion !== undefined && compareVersions(kafkaVersion, release) >= 0;
   const isKafka3 = kafkaVersion !== undefined && !isAtLeast('4.0');
   if (isAtLeast('4.0') || (has(since32) && !(isKafka3 && has(until31)))) return '32';
+  const hasZooKeeper =
+    getValue(values, 'zookeeper', 'enabled') === 'true' ||
+    getValue(values, 'kraft', 'enabled') === 'false' ||
+    String(getValue(values, 'externalZookeeper', 'servers') ?? '') !== '';
   if (!has(since24) && !hasNamedListeners(values)) {
-    // With two pools, ZooKeeper needs `broker.replicaCount`.
-    const hasZooKeeper =
-      getValue(values, 'zookeeper', 'enabled') === 'true' ||
-      getValue(values, 'kraft', 'enabled') === 'false' ||
-      String(getValue(values, 'externalZookeeper', 'servers') ?? '') !== '';
-    // Version 23 ships Kafka 3.5.
+    // Version 23 ships Kafka 3.5. With two pools, ZooKeeper needs `broker.replicaCount`.
     const hasOldValues = (has(singlePoolKeys) || Array.isArray(values.listeners)) && !isAtLeast('3.6');
     if (hasZooKeeper || hasOldValues || (isKafka3 && !isAtLeast('3.5'))) return '23 or older';
   }
-  return isKafka3 || has(until31) ? '24 to 31' : '24 or newer';
+  // `kraft.enabled: true` and `zookeeper.enabled: false` are harmless in version 32, so many files keep them.
+  const needsVersion31 = hasZooKeeper || has(['extraConfig', 'extraConfigYaml', 'brokerRackAssignment']);
+  return isKafka3 || needsVersion31 ? '24 to 31' : '24 or newer';
 }

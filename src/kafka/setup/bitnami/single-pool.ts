@@ -1,6 +1,8 @@
 /** Up to version 23, the chart has one StatefulSet, which it configures with environment variables. */
+
 import { range } from 'd3-array';
 import { z } from 'zod';
+import { UsageError } from '../../../base/errors.ts';
 import { compareVersions } from '../../../model/cluster/mode.ts';
 import { collectSettings, readGracePeriod } from '../broker-properties.ts';
 import { hasLogsOutside } from '../deployment.ts';
@@ -118,7 +120,7 @@ export function renderSinglePool(resource: Resource, version: string | undefined
   const pods = range(values.replicaCount);
   const voters = pods.map((pod) => `${firstId + pod}@kafka-${pod}:9093`).join();
   const coordination = omitEmpty({
-    'zookeeper.connect': usesKRaft === false && getZooKeeperAddress(values),
+    'zookeeper.connect': !usesKRaft && getZooKeeperAddress(values),
     ...(usesKRaft && {
       'process.roles': values.kraft.processRoles,
       'controller.listener.names': values.kraft.controllerListenerNames,
@@ -148,7 +150,7 @@ export function renderSinglePool(resource: Resource, version: string | undefined
       isEphemeral:
         !persistence.enabled || (!existingConfigmap && hasLogsOutside([persistence.mountPath], settings)),
     })),
-    zookeepers: usesKRaft === false ? countZooKeepers(values) : 0,
+    zookeepers: usesKRaft ? 0 : countZooKeepers(values),
     notes,
     unread: describeUnread({
       existingConfigmap,
@@ -162,15 +164,18 @@ export function renderSinglePool(resource: Resource, version: string | undefined
 
 /**
  * The default is ZooKeeper up to version 21, and KRaft from version 22 on. Both ship Kafka 3.4.
- * @returns undefined if the values do not tell
+ * @throws UsageError if the values do not tell. Such values also fit later versions, which ignore them.
  */
-function isKRaft(values: Values, mentionsZooKeeper: boolean, version = '3.4'): boolean | undefined {
+function isKRaft(values: Values, mentionsZooKeeper: boolean, version = '3.4'): boolean {
   const { kraft, zookeeper, externalZookeeper, minId } = values;
   if (kraft.enabled !== undefined) return kraft.enabled;
   if (zookeeper.enabled || externalZookeeper.servers) return false;
   if (zookeeper.enabled === false || minId !== undefined) return true;
   if (mentionsZooKeeper || compareVersions(version, '3.4') < 0) return false;
-  return compareVersions(version, '3.5') >= 0 || undefined;
+  if (compareVersions(version, '3.5') >= 0) return true;
+  throw new UsageError(
+    'these values of Bitnami\'s chart do not show the version of the chart, which decides the mode and the size of the cluster; pass the output of "helm get values RELEASE --all"',
+  );
 }
 
 /** Large numbers begin with an underscore, so that Helm does not print them with an exponent. */
@@ -184,7 +189,7 @@ const renderNamedValues = (resource: Resource): Settings =>
     ),
   );
 
-function renderListeners(values: Values, usesKRaft = false): Settings {
+function renderListeners(values: Values, usesKRaft: boolean): Settings {
   const { clientProtocol, externalClientProtocol = clientProtocol, sasl, ...auth } = values.auth;
   const listeners = [
     { name: 'INTERNAL', port: usesKRaft ? 9094 : 9093, auth: auth.interBrokerProtocol },
