@@ -43,7 +43,7 @@ function readAnyFormat(text: string, path?: string): BrokerFile {
     readMskRevision(documents) ??
     documents
       .values()
-      .map((each) => readComposeFile(each, path ?? '.') ?? readBitnamiValues(each))
+      .map((each) => readBitnamiValues(each) ?? readComposeFile(each, path ?? '.'))
       .find(Boolean);
   if (file !== undefined) return file;
   throw new UsageError(

@@ -49,7 +49,7 @@ export const bitnamiNames: VariableNames = {
 export const guessNames = (variables: readonly string[]): VariableNames =>
   variables.some((name) => name.startsWith(bitnamiNames.prefix)) ? bitnamiNames : apacheNames;
 
-/** @returns the variables that are settings, each with its key. Of two with the same key, the last one wins. */
+/** @returns the variables that are settings, each with its key. Of two with one key, the last one wins. */
 export function selectSettings<Variable extends { name: string; value: string }>(
   variables: readonly Variable[],
   { prefix, toKey }: VariableNames,

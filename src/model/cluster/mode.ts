@@ -86,7 +86,7 @@ export function findApacheRelease(confluentVersion: string): string | undefined 
 /** Apache Kafka has no such versions, so the number alone tells. */
 export const isConfluentVersion = (text: string): boolean => /^[78]\.\d+(\.\d+)?$/.test(text);
 
-/** "3.9" and Confluent's "7.9.1" as "3.9.2": the last patch of that release. Any other text stays as it is. */
+/** "3.9" and Confluent's "7.9.1" as "3.9.2": the last patch. Any other text stays as it is. */
 export function completeVersion(text: string): string {
   const findLastPatch = (release: string): string | undefined =>
     kafkaReleases.find((each) => getRelease(each) === release);

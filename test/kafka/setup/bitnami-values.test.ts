@@ -114,6 +114,12 @@ test.each([{ replicaCount: 3, numPartitions: 3 }, { auth: { clientProtocol: 'pla
   (values) => expect(() => read(values)).toThrow(/helm get values/),
 );
 
+test('an unknown protocol is refused', () => {
+  expect(() => read({ listeners: { client: { protocol: 'TLS' } } })).toThrow(
+    /line 3: listeners.client.protocol/,
+  );
+});
+
 test('a template is refused only in a setting', () => {
   const text = 'controller:\n  podLabels:\n    team: "{{ .Release.Name }}"\n';
   expect(read(text).deployment?.brokers).toBe(3);

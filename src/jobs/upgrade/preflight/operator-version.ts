@@ -4,6 +4,7 @@ import { joinWithOr } from '../../../base/text/words.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findManager, findRealState } from '../../../kafka/setup/real-state.ts';
 import {
+  hasV1Api,
   needsApiConversion,
   strimziReleases,
   supportsMigration,
@@ -72,25 +73,34 @@ function planOperatorUpgrades(
     const task =
       stage.kind === 'migration' ? `migrate to KRaft on Kafka ${stage.to}` : `run Kafka ${stage.to}`;
     const able = releases.slice(releases.indexOf(current)).filter((release) => canRun(release, stage));
-    const next = able.findLast((release) => supportsKafka(release, stage.from)) ?? able[0];
+    const direct = able.filter((release) => !needsApiConversion(current, release));
+    const best = direct.length > 0 ? direct : able;
+    const next = best.findLast((release) => supportsKafka(release, stage.from)) ?? best[0];
     if (next === undefined) return [...findings, describeUnsupported(stage)];
-    const remedy = describeOperatorUpgrade(current, next, stage, stage !== stages[0]);
+    const when = stage !== stages[0] && stage.kind === 'upgrade' ? 'after the migration, ' : '';
+    const remedy = when + describeOperatorUpgrade(current, next, stage);
     findings.push({ names, severity: 'required', problem: `${subject} cannot ${task}`, remedy });
     current = next;
   }
   return findings;
 }
 
-function describeOperatorUpgrade(current: string, next: string, stage: Stage, isLaterStage: boolean): string {
+function describeOperatorUpgrade(current: string, next: string, stage: Stage): string {
   const { kind, from, to } = stage;
-  const when = isLaterStage && kind === 'upgrade' ? 'after the migration, ' : '';
-  const conversion = needsApiConversion(current, next)
-    ? 'convert your resources to the v1 API with Strimzi 0.49 to 0.51, and then '
-    : '';
-  const order = supportsKafka(next, from)
-    ? ` before ${kind === 'migration' ? 'the migration' : `you upgrade to Kafka ${to}`}`
-    : `; it does not support Kafka ${from}, so change spec.kafka.version to ${to} at the same time`;
-  return `${when}${conversion}upgrade the operator to Strimzi ${next}${order}`;
+  if (!needsApiConversion(current, next)) {
+    const order = supportsKafka(next, from)
+      ? ` before ${kind === 'migration' ? 'the migration' : `you upgrade to Kafka ${to}`}`
+      : `; it does not support Kafka ${from}, so change spec.kafka.version to ${to} at the same time`;
+    return `upgrade the operator to Strimzi ${next}${order}`;
+  }
+  const bridge = hasV1Api(current)
+    ? current
+    : releases.findLast((each) => !needsApiConversion(current, each))!;
+  const via = supportsKafka(bridge, from)
+    ? from
+    : strimziReleases[bridge]!.findLast((each) => compareVersions(each, to) < 0)!;
+  const first = bridge === current ? '' : `first upgrade to Strimzi ${bridge} with Kafka ${via}, then `;
+  return `${first}convert your resources to the v1 API, and then ${describeOperatorUpgrade(next, next, { ...stage, from: via })}`;
 }
 
 /** Strimzi has skipped some patches of Kafka. */

@@ -98,7 +98,7 @@ const hasNamedListeners = (values: Values): boolean =>
 
 const pools = ['controller', 'broker'];
 
-/** A pool has its own `persistence` and `replicaCount`, but the same values with settings as the top level. */
+/** The values with settings have the same names in a pool. Its `replicaCount` is not the top level's. */
 const isOfPoolsToo = (key: string): boolean => /^(extraConfig|overrideConfiguration)/.test(key);
 
 /** Those of the keys that the values have, such as `extraConfig` and `broker.extraConfig`. */

@@ -55,8 +55,13 @@ const pool = (replicas: number, minId: number) =>
     terminationGracePeriodSeconds: optionalMap(count),
   });
 
+const protocol = text('SASL_PLAINTEXT').refine(
+  (name) => /^(SASL_)?(PLAINTEXT|SSL)$/i.test(name),
+  'must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL',
+);
+
 const listener = (name: string, port: number) =>
-  section({ name: text(name), containerPort: number(port), protocol: text('SASL_PLAINTEXT') });
+  section({ name: text(name), containerPort: number(port), protocol });
 
 const schema = z.object({
   ...configFields,
@@ -208,7 +213,7 @@ function renderListeners({ listeners, sasl, ...values }: Values, name: PoolName)
   ];
   const ofController = values.controller.controllerOnly ? [controller] : [...ofBroker, controller];
   const all = values.kraft.enabled ? [...ofBroker, controller] : ofBroker;
-  const hasSasl = ({ protocol }: { protocol: string }): boolean => /SASL/i.test(protocol);
+  const hasSasl = (each: { protocol: string }): boolean => /SASL/i.test(each.protocol);
   const own = name === 'controller' ? ofController : ofBroker;
   return omitEmpty({
     listeners:

@@ -2,7 +2,7 @@
  * Resolves the services of a Compose file, as far as they decide the settings of Kafka. Unlike
  * `docker compose config`, it needs neither Docker nor the variables of the other services.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { z } from 'zod';
@@ -159,7 +159,8 @@ function readEnvironment(
 }
 
 function readEnvFile(path: string, variables: Variables): Record<string, string> {
-  if (!existsSync(path)) return {};
+  // A virtual environment of Python can be a folder named .env.
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return {};
   const written = parseEnv(readTextFile(path, { allowEmpty: true })) as Record<string, string>;
   const known = { ...written, ...variables };
   return Object.fromEntries(

@@ -8,6 +8,7 @@ import type { StandingMode } from '../../../model/cluster/mode.ts';
 import { type BrokerSettings, readGracePeriod } from '../broker-properties.ts';
 import { count, flag, optionalMap, parseResource } from '../yaml-fields.ts';
 import { isIgnoredByStrimzi } from './ignored-settings.ts';
+import { mergesTemplates } from './releases.ts';
 import { clusterLabel, configSchema, findResources, metadataSchema, misplaced } from './resources.ts';
 import { type OperatorStatus, readOperatorStatus, statusSchema } from './status.ts';
 
@@ -131,10 +132,12 @@ export function readStrimziKafka(
   const logDirectories = Math.max(
     ...(pools.length > 0 ? ofBrokers : [spec.kafka]).map(({ storage }) => storage?.volumes?.length ?? 1),
   );
-  // The template of a node pool replaces the whole template of the Kafka resource.
-  const stopTimeouts = (ofBrokers.length > 0 ? ofBrokers : [spec.kafka]).map(({ template }) =>
-    readGracePeriod((template ?? spec.kafka.template)?.pod?.terminationGracePeriodSeconds),
-  );
+  const stopTimeouts = (ofBrokers.length > 0 ? ofBrokers : [spec.kafka]).map(({ template }) => {
+    const isInherited = mergesTemplates(operator?.version, version) ? !template?.pod : !template;
+    return readGracePeriod(
+      (isInherited ? spec.kafka.template : template)?.pod?.terminationGracePeriodSeconds,
+    );
+  });
   const hasZooKeeper = Boolean(spec.zookeeper) && metadata.annotations?.['strimzi.io/kraft'] !== 'enabled';
   const allPools = [
     ...(pools.length > 0 ? pools : toImplicitPool('kafka', 'broker', spec.kafka)),

@@ -46,6 +46,14 @@ export const supportsZooKeeper = (release: string): boolean => compareVersions(r
 export const supportsMigration = (release: string): boolean =>
   compareVersions(release, '0.40.0') >= 0 && supportsZooKeeper(release);
 
-/** Strimzi 1.0 has only the v1 API, which 0.49 has introduced. */
+export const hasV1Api = (release: string): boolean => compareVersions(release, '0.49.0') >= 0;
+
+/** Strimzi 1.0 has only the v1 API. */
 export const needsApiConversion = (from: string, to: string): boolean =>
   compareVersions(from, '1.0.0') < 0 && compareVersions(to, '1.0.0') >= 0;
+
+/** Before 0.49, which added Kafka 4.1.1, a node pool's template replaces the whole template of its Kafka. */
+export const mergesTemplates = (release: string | undefined, kafkaVersion = '0'): boolean =>
+  release === undefined
+    ? compareVersions(kafkaVersion, '4.1.1') >= 0
+    : compareVersions(release, '0.49.0') >= 0;

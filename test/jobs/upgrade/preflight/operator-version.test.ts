@@ -25,7 +25,9 @@ test.each<[string | undefined, Upgrade, remedies: RegExp[]]>([
   ['0.47.0', inKRaft('3.9.1', '4.0.0'), []],
   ['0.45.1.redhat-00002', inKRaft('3.9.1', '4.0.0'), [/Strimzi 0\.47\.0 before/]],
   ['0.45.0', inKRaft('3.9.0', '3.9.2'), [/Strimzi 0\.45\.2 before/]],
-  ['0.47.0', inKRaft('3.9.1', '4.4.0'), [/v1 API .* Strimzi 1\.4\.0; .* at the same time/]],
+  ['0.47.0', inKRaft('3.9.1', '4.4.0'), [/^first .* 0\.51\.0 with Kafka 4\.2\.0.* v1 API.* 1\.4\.0; /]],
+  ['0.51.0', inKRaft('4.2.0', '4.3.1'), [/^convert .* Strimzi 1\.3\.1 before/]],
+  ['0.50.0', inKRaft('4.1.1', '4.2.0'), [/^upgrade the operator to Strimzi 0\.51\.0 before/]],
   ['0.47.0', inKRaft('3.9.1', '4.0.2'), [/4\.0\.1 or 4\.1\.0/]],
   [undefined, inKRaft('3.8.0', '4.1.1'), [/Strimzi 0\.49\.0/]],
   [
@@ -53,8 +55,9 @@ test("the operator's version tells whether it passes the session timeout on", ()
   expect(read('0.48.0', kafka).cluster?.ignored).toEqual([]);
 });
 
-test("a node pool with a template does not inherit the Kafka resource's stop timeout", () => {
+test("a node pool with a template inherits the Kafka resource's stop timeout only from Strimzi 0.49 on", () => {
   const kafka = { template: { pod: { terminationGracePeriodSeconds: 600 } } };
+  expect(read('0.49.0', kafka, [{ template: {} }]).stopTimeout?.ms).toBe(600_000);
   expect(read(undefined, kafka, [{}]).stopTimeout).toMatchObject({ ms: 600_000, isDefault: false });
   expect(read(undefined, kafka, [{ template: {} }]).stopTimeout).toMatchObject({
     ms: 30_000,
