@@ -14,7 +14,7 @@ import {
 import { formatBlocks } from '../base/document/terminal.ts';
 import { describeGap } from '../base/gap.ts';
 import { programName } from '../base/program-name.ts';
-import { formatCount, pluralize } from '../base/text/words.ts';
+import { formatCount, pluralize, shortenList } from '../base/text/words.ts';
 import {
   type Assessment,
   isOpenRisk,
@@ -86,11 +86,24 @@ export function answerRisks(assessment: Assessment, options: RiskOptions = {}): 
     notes: [
       ...(named.length > 0 ? [`Lesser risks: ${titles}. For their remedies, see ${remediesIn}.`] : []),
       ...describeReassignment(assessment),
+      ...describeDefects(assessment),
       basis,
       ...(hasReport || (isBrief && summary.length === 1) ? summary : notChecked.map(describeGap)),
       ...(open > 0 ? [howToAccept] : []),
     ],
   };
+}
+
+function describeDefects({ defects }: Assessment): string[] {
+  if (defects === undefined) return [];
+  const { version, serious, possible = 0 } = defects;
+  if (serious === undefined) return [`The catalogue of Kafka's defects does not know version ${version}.`];
+  if (serious.length === 0)
+    return possible === 0
+      ? []
+      : [`${pluralize(possible, 'serious defect')} of Kafka ${version} may apply; "upgrade" tells more.`];
+  const others = possible === 0 ? '' : `, and possibly ${possible} more`;
+  return [`Serious defects of Kafka ${version} for your setup: ${shortenList(serious.join(', '))}${others}.`];
 }
 
 function describeReassignment({ reassignment }: Assessment): string[] {

@@ -17,6 +17,7 @@ import { loadExperiment } from '../runner/experiment/load.ts';
 import { suitePurposes } from '../runner/experiment/suites.ts';
 import { listDeclarations } from '../runner/participants/index.ts';
 import { type Planned, type PlanOptions, plan, readShard, selectShard } from '../runner/suite/plan.ts';
+import { readPresentSetup, summarizeDefects } from './defects/present-defects.ts';
 import type { Execution } from './execute.ts';
 import { keepInputRates, readGate } from './gate-options.ts';
 import { sessionExtensions } from './installed.ts';
@@ -82,7 +83,11 @@ export async function planRuns(
     (await (variation.chooseCluster?.(setup) ?? chooseCluster(request, setup, experiments, context)));
   const runs = await listRuns(request, { what, experiments, cluster, setup }, context, variation);
   const { wholePlan } = runs;
-  const ofFiles = setup.assessment && addUntested(setup.assessment, wholePlan, cluster);
+  const present = setup.assessment && readPresentSetup({ files: setup.files, options: request, project });
+  const ofFiles = setup.assessment && {
+    ...addUntested(setup.assessment, wholePlan, cluster),
+    ...(present && { defects: summarizeDefects(present) }),
+  };
   const assessment = addOutageRisks(ofFiles, findPlannedOutageRisks(wholePlan, request, setup.files));
   const addOns = sessionExtensions.map(({ addOn }) => addOn?.read(request));
   const gate = readGate(request, wholePlan, say);

@@ -45,7 +45,8 @@ describe('the report of an upgrade', () => {
     open('go', {}, async (page) => {
       expect(await page.locator('h1').textContent()).toMatch(/^Go, Kafka 3\.9\.2 to 4\.3\.1 in KRaft/);
       expect(await page.locator('.decision h2').allTextContents()).toEqual([
-        ...['What must change first', 'What users will notice', 'Point of no return', 'About this rehearsal'],
+        ...['What users will notice', 'What to plan for', 'Point of no return', 'What must change first'],
+        ...['Way back', 'About this rehearsal'],
       ]);
       expect(await page.locator('header li').count()).toBe(2);
       expect(await page.locator('.details section:has(figure) tbody tr').count()).toBe(7);
@@ -71,6 +72,16 @@ describe('the report of an upgrade', () => {
       expect(wrong).toBe(0);
     }),
   );
+
+  it('has all that a change board asks for on the first screen, and hides no column', () =>
+    open('whole-way', { viewport: { width: 1280, height: 800 } }, async (page) => {
+      const { y, height } = (await page.locator('.overview').boundingBox())!;
+      expect(y + height).toBeLessThan(800);
+      const hidden = await page.evaluate(
+        `[...document.querySelectorAll('.scroll')].filter((each) => each.scrollWidth > each.clientWidth).length`,
+      );
+      expect(hidden).toBe(0);
+    }));
 
   it('shows problems as text', () =>
     open('no-go', {}, async (page) => {

@@ -3,6 +3,7 @@
 import { shortenList } from '../../base/text/words.ts';
 import { combineSettings } from '../../kafka/access/team-files.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
+import type { DefectSetup } from '../../model/defects/match.ts';
 import type { FullAssessment } from '../../session/risks/assess.ts';
 import { namePartition } from '../../session/risks/impacts.ts';
 import { type FoundRisk, formatSome } from '../../session/risks/rule.ts';
@@ -10,6 +11,7 @@ import { type FoundRisk, formatSome } from '../../session/risks/rule.ts';
 export interface Reading {
   files: SetupFiles;
   assessment: FullAssessment;
+  present?: DefectSetup | undefined;
 }
 
 /** The new risks come first. */

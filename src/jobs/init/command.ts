@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { appendFileSync, existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { formatRows } from '../../base/document/terminal.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
@@ -11,6 +11,7 @@ import type { CommandOf, RequestOf } from '../../session/options/command.ts';
 import { runCommand } from '../../session/options/run-command.ts';
 import { addProjectFile } from '../../session/project/project-options.ts';
 import { copiedPaths, copyCluster } from './copy-cluster.ts';
+import { formatDefectQuestions } from './defect-questions.ts';
 import type { initCommand } from './definition.ts';
 import { type Draft, refuseExisting, writeNewFiles } from './draft.ts';
 import { draftOrigin } from './origin-file.ts';
@@ -47,10 +48,13 @@ async function startProject({ ci, ...sources }: RequestOf<typeof initCommand>, s
 
   return await writeNewFiles(files, async () => {
     const tasks = await formatTasks(workflow);
+    const reading = hasSources ? await readProjectSetup(draft?.setup) : undefined;
+    // The questions follow from the project as other commands read it, so they come last.
+    if (reading) appendFileSync(projectPath, formatDefectQuestions(reading.present));
     return [
       `Wrote:\n${formatRows(files.map(({ path, summary }) => [path, summary]))}`,
       (draft?.notes ?? []).map(formatNote).join('\n'),
-      hasSources ? formatProjectRisks(await readProjectSetup(draft?.setup)) : '',
+      reading ? formatProjectRisks(reading) : '',
       tasks,
       isNew
         ? `Review ${projectPath}, and then see which failures your setup survives:\n  ${programName} run`

@@ -16,6 +16,7 @@ import {
 } from '../../kafka/setup/origin.ts';
 import { readSetup, type SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { formatRisks } from '../../reports/risks.ts';
+import { readPresentSetup, summarizeDefects } from '../../session/defects/present-defects.ts';
 import { readTeamClients } from '../../session/options/client-config.ts';
 import type { RequestOf } from '../../session/options/command.ts';
 import { runCommand } from '../../session/options/run-command.ts';
@@ -47,7 +48,9 @@ export async function readProjectSetup(known?: SetupFiles): Promise<Reading> {
     clients: clients.length > 0 || traits.hasService ? clients : [assumedClient],
     traits,
   });
-  return { files, assessment: { ...assessRisks(files, options, project), outageRisks } };
+  const present = readPresentSetup({ files, options, project });
+  const defects = present && summarizeDefects(present);
+  return { files, present, assessment: { ...assessRisks(files, options, project), outageRisks, defects } };
 }
 
 const readProjectOptions = (): ReturnType<typeof addProjectFile<typeof runCommand>> =>
@@ -60,6 +63,8 @@ const readProjectOptions = (): ReturnType<typeof addProjectFile<typeof runComman
       'mirrorConfig',
       'mirrorVersion',
       'set',
+      'kafka',
+      'security',
       'mode',
       'zones',
       'racks',

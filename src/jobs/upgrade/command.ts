@@ -38,6 +38,8 @@ import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.t
 import { addSecurity } from '../../session/test-cluster.ts';
 import { listBlockers } from './checks/preflight.ts';
 import { refuseUpgrade } from './checks/rehearsal.ts';
+import { adviseVersion } from './defects/advise-version.ts';
+import { addBrokerOverrides, checkDefects } from './defects/check-defects.ts';
 import { upgradeCommand } from './definition.ts';
 import { describeInputFiles } from './input-files.ts';
 import { listKnownObjections } from './known-objections.ts';
@@ -68,9 +70,11 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   given,
   { say, handleSignals, typed, project },
 ) => {
+  if (given.to === undefined) return adviseVersion(given, { say, typed, project });
   const signal = handleSignals();
   const { maxOutage = defaultPlannedOutageMs } = given;
   const setup = await resolveSetup(upgradeCommand.setup, { ...given, maxOutage }, { project, say });
+  const sources = { files: setup.files, options: given, project };
   // Three test brokers would hide the outage that each restart of a single broker is.
   const flags = findRealNodes(setup.files).brokers === 1 ? { brokers: 1, ...given } : given;
   const inputs = describeInputFiles({
@@ -119,6 +123,7 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     ...files,
     assessment,
     acceptance: project?.accept.upgrade,
+    ofDefects: checkDefects(request, sources, addBrokerOverrides(sources, settingsAfter)),
     settingsAfter,
     cluster,
     clients: readLogins(flags, cluster.settings.cluster?.security),

@@ -24,7 +24,7 @@ export const upgradeCommand = {
     'It upgrades a test cluster one node at a time while clients write and read, and then writes a report. Your own cluster is not touched.',
   commonOptions: {
     from: 'your Kafka version, or "zk" for a migration',
-    to: 'the new Kafka version, or "kraft" for a migration',
+    to: 'the new version, or "kraft"; omit it to get advice',
     mode: 'zk, kraft or kraft-combined',
     brokerConfig: "your brokers' server.properties",
     topics: 'output of kafka-topics.sh --describe',
@@ -41,7 +41,11 @@ export const upgradeCommand = {
         'the Kafka version that you run now, or "zk" for a migration from ZooKeeper',
         versions,
       ),
-      to: option('<version>', 'the Kafka version to upgrade to, or "kraft" for a migration', versions),
+      to: option(
+        '<version>',
+        'the Kafka version to upgrade to, or "kraft" for a migration; without it, you get advice on which version to take',
+        versions,
+      ),
       mode: option(
         '<mode>',
         'kraft (separate controllers), kraft-combined (each node is broker and controller), or zk (ZooKeeper; the way to Kafka 4 includes the migration) (default: as in your setup, or kraft)',
@@ -111,6 +115,7 @@ export const upgradeCommand = {
     },
   },
   examples: [
+    'upgrade --from 3.9.2',
     'upgrade --from 3.9.2 --to 4.3.1',
     'upgrade --from 3.9.2 --to 4.3.1 --rollback-after brokers',
     'upgrade --from 3.9.2 --to 4.4.0 --load 10MB/s',

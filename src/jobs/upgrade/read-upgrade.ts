@@ -4,7 +4,7 @@ import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { migrationPhases } from '../../model/cluster/migration.ts';
-import { defaultKafkaVersion, type Mode } from '../../model/cluster/mode.ts';
+import { defaultKafkaVersion, type Mode, type StandingMode } from '../../model/cluster/mode.ts';
 import { parseSettings, rejectReservedSettings } from '../../model/cluster/settings.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import type { StepInput } from '../../runner/method.ts';
@@ -41,27 +41,17 @@ export function readUpgrade(
   flags: UpgradeFlags,
   { files, cluster }: Pick<TeamSetup, 'files' | 'cluster'>,
 ): Rehearsal {
-  const service = files.origin?.cluster.otherService;
-  if (service !== undefined)
-    throw new UsageError(
-      `your cluster is ${service}, and Apache Kafka only stands in for it, so a rehearsal says nothing about your upgrade; check the real upgrade with "${programName} watch"`,
-    );
+  refuseOtherService(files);
   const { to, maxOutage: maxOutageMs = defaultPlannedOutageMs } = flags;
   const from = flags.from ?? (flags.kafka === undefined ? cluster.kafkaVersion : undefined);
-  if (from === undefined || to === undefined) {
-    throw new UsageError(
-      '--from and --to are both required, such as --from 3.9.2 --to 4.3.1, or --from zk --to kraft for a migration',
-    );
-  }
+  if (from === undefined || to === undefined) throw new UsageError(aboutMissingVersion);
   const { before, after } = flags;
   if ((before === undefined) !== (after === undefined)) {
     throw new UsageError(
       '--before and --after must be used together: --before is the folder with results on the old version, and --after is the folder with results on the new version',
     );
   }
-  // A migration can have settings for its new controllers.
-  const knownMode = cluster.modeOfFiles ?? (seemsToUseZooKeeper(files) ? 'zk' : undefined);
-  const modes = flags.mode ?? (knownMode ? [knownMode] : chooseModes(cluster));
+  const modes = findModes(flags, { files, cluster });
   const isMigration =
     from === 'zk' || to === 'kraft' || (`${modes}` === 'zk' && needsKRaft(to) && !needsKRaft(from));
   const read = isMigration ? readMigration : readRollingUpgrade;
@@ -92,6 +82,44 @@ export function readUpgrade(
       settingsAfter === undefined ? experiment : addBrokerSettings(experiment, request.to, settingsAfter),
     settingsAfter,
   };
+}
+
+/**
+ * For advice on the version to take.
+ * @throws UsageError if nothing tells the present version
+ */
+export function readPresentCluster(
+  flags: UpgradeFlags,
+  { files, cluster }: Pick<TeamSetup, 'files' | 'cluster'>,
+): { version: string; mode: StandingMode } {
+  refuseOtherService(files);
+  const { from } = flags;
+  const version =
+    from === 'zk' ? (cluster.kafkaVersion ?? defaultKafkaVersion) : (from ?? cluster.kafkaVersion);
+  if (version === undefined) throw new UsageError(aboutMissingVersion);
+  const [mode = 'kraft'] = from === 'zk' ? (['zk'] as const) : findModes(flags, { files, cluster });
+  if (!mode.startsWith('zk')) return { version, mode: mode as StandingMode };
+  return { version, mode: needsKRaft(version) ? 'kraft' : 'zk' };
+}
+
+const aboutMissingVersion =
+  'your Kafka version is unknown; add --from 3.9.2 for advice on the version to take, and --to 4.3.2 to rehearse the upgrade, or use --from zk --to kraft for a migration';
+
+function refuseOtherService(files: SetupFiles): void {
+  const service = files.origin?.cluster.otherService;
+  if (service !== undefined)
+    throw new UsageError(
+      `your cluster is ${service}, and Apache Kafka only stands in for it, so a rehearsal says nothing about your upgrade; check the real upgrade with "${programName} watch"`,
+    );
+}
+
+function findModes(
+  flags: UpgradeFlags,
+  { files, cluster }: Pick<TeamSetup, 'files' | 'cluster'>,
+): readonly Mode[] {
+  // A migration can have settings for its new controllers.
+  const knownMode = cluster.modeOfFiles ?? (seemsToUseZooKeeper(files) ? 'zk' : undefined);
+  return flags.mode ?? (knownMode ? [knownMode] : chooseModes(cluster));
 }
 
 /** Start scripts often add zookeeper.connect. A provider's file has such settings in either mode. */

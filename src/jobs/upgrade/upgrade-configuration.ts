@@ -35,6 +35,7 @@ import type { Settings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { findEngine } from '../../session/ask-engine.ts';
 import type { Acceptance } from '../../session/project/project.ts';
+import type { DefectInspection } from './defects/check-defects.ts';
 import type { ConfigurationSummary, Preflight, UpgradeRequest } from './model/upgrade-json.ts';
 import { describeOwnBehaviour } from './own-behaviour.ts';
 import type { Release } from './preflight/ask-kafka.ts';
@@ -61,6 +62,7 @@ interface UserConfiguration extends SetupFiles {
   clients?: readonly ClientWithLogin[];
   /** The entry `accept.upgrade` of the project file. */
   acceptance?: Acceptance | undefined;
+  ofDefects?: DefectInspection;
 }
 
 /** The user's files with the changes of the diff, and what the test cluster takes from them. */
@@ -199,7 +201,7 @@ export async function checkConfiguration(
   );
 
   const hasPreflight =
-    (brokerConfig ?? original.assessment) !== undefined ||
+    (brokerConfig ?? original.assessment ?? original.ofDefects) !== undefined ||
     topics.length > 0 ||
     findings.length > 0 ||
     original.clients?.some(({ version }) => version);
@@ -263,10 +265,16 @@ function summarize(
 ): Preflight {
   const ofRisks = checkRisks(files.assessment, (findRealNodes(files).brokers ?? testBrokers) === 1);
   const ofClients = checkClientVersions(files.clients ?? [], request);
+  const { findings: ofDefects = [], notChecked: defectGaps = [], defects } = files.ofDefects ?? {};
   const team = { managedBy: findManager(files), acceptance: files.acceptance };
   return {
-    findings: settleConditions([...ofClients.findings, ...ofRisks.findings, ...findings], request, team),
+    findings: settleConditions(
+      [...ofClients.findings, ...ofRisks.findings, ...findings, ...ofDefects],
+      request,
+      team,
+    ),
     diff: writeDiff(files, findings),
-    notChecked: [...ofClients.notChecked, ...notChecked, ...ofRisks.notChecked],
+    notChecked: [...ofClients.notChecked, ...notChecked, ...ofRisks.notChecked, ...defectGaps],
+    ...(defects && { defects }),
   };
 }

@@ -50,6 +50,16 @@ export type OutageRisk = z.output<typeof outageRisk>;
 export const assessmentSchema = z.object({
   risks: z.array(risk),
   outageRisks: z.array(outageRisk).optional(),
+  /** Kafka's known defects in the team's version. They never decide the exit status. */
+  defects: z
+    .object({
+      version: z.string(),
+      /** The ids of those that can hit this setup. Missing if the catalogue does not know the version. */
+      serious: z.array(z.string()).optional(),
+      /** How many further serious ones depend on what the files do not show. */
+      possible: z.int().optional(),
+    })
+    .optional(),
   /** Whether the risks decide the exit status. */
   isJudged: z.boolean(),
   /** Such as Redpanda. Only the risks of clients and of MirrorMaker are computed for it. */

@@ -8,7 +8,7 @@ import type { Condition, SettingRole, SettingTest } from './defect.ts';
 import { type Trait, traitNames } from './traits.ts';
 
 /** `null` is a value that is set, but hidden or not resolved. */
-type KnownSettings = Readonly<Record<string, string | null>>;
+export type KnownSettings = Readonly<Record<string, string | null>>;
 
 type KnownClient = Pick<TeamClient, 'role' | 'version'> & { library: ServiceLibrary | 'other' };
 
@@ -17,9 +17,9 @@ export interface SetupFacts<Known extends Trait = Trait> {
   traits: { readonly [Name in Known]?: boolean | undefined };
   /**
    * The settings of each distinct broker, topic and so on, with those that a topic inherits from the brokers.
-   * The file of a combined node is also that of a controller.
+   * The file of a combined node is also that of a controller. `undefined` is one whose settings are unknown.
    */
-  settings?: { readonly [Role in SettingRole]?: readonly KnownSettings[] | undefined };
+  settings?: { readonly [Role in SettingRole]?: readonly (KnownSettings | undefined)[] | undefined };
   /** Spring and Kafka Streams count as `java`, with the version of their kafka-clients. */
   clients?: readonly KnownClient[] | undefined;
 }
@@ -45,8 +45,8 @@ export function meetsCondition(facts: SetupFacts, condition: Condition): Answer 
   }
   const tests = Object.entries(condition.settings);
   return some(
-    facts.settings?.[condition.of]?.map((settings) =>
-      every(tests.map(([key, test]) => passesTest(settings[key], test))),
+    facts.settings?.[condition.of]?.map(
+      (settings) => settings && every(tests.map(([key, test]) => passesTest(settings[key], test))),
     ),
   );
 }
@@ -54,6 +54,7 @@ export function meetsCondition(facts: SetupFacts, condition: Condition): Answer 
 function passesTest(written: string | null | undefined, test: SettingTest): Answer {
   if (test.isSet !== undefined) return test.isSet === (written === null || Boolean(written));
   if (written === null) return undefined;
+  if (test.matches !== undefined) return new RegExp(test.matches).test(written ?? '');
   const value = (written || test.default)?.trim().toLowerCase();
   if (value === undefined) return false;
   if (test.atLeast !== undefined) return Number(value) >= test.atLeast;
@@ -73,9 +74,10 @@ export function describeCondition(condition: Condition): string {
   return `a ${condition.of === 'mirror' ? 'MirrorMaker' : condition.of} with ${joinWithAnd(tests)}`;
 }
 
-function describeTest(key: string, { isSet, is, isNot, contains, atLeast }: SettingTest): string {
+function describeTest(key: string, { isSet, is, isNot, contains, matches, atLeast }: SettingTest): string {
   if (isSet !== undefined) return isSet ? key : `no ${key}`;
   if (atLeast !== undefined) return `${key} of ${atLeast} or more`;
+  if (matches !== undefined) return `a ${key} that matches ${matches}`;
   if (contains !== undefined) return `${contains} in ${key}`;
   return is === undefined ? `${key} other than ${isNot}` : `${key}=${is}`;
 }

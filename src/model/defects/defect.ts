@@ -24,6 +24,8 @@ const settingTest = z
     is: z.string(),
     isNot: z.string(),
     contains: z.string(),
+    /** A regular expression. It is the only test that tells upper case from lower case. */
+    matches: z.string(),
     atLeast: z.number(),
     default: z.string(),
   })

@@ -13,9 +13,9 @@ import type { Catalogue } from './catalogue.ts';
 import { meetsCondition, type SetupFacts } from './conditions.ts';
 import type { Condition, Defect } from './defect.ts';
 import { isAffected } from './releases.ts';
-import type { ModeTrait, Trait } from './traits.ts';
+import type { ModeTrait, TeamTrait } from './traits.ts';
 
-export interface DefectSetup extends SetupFacts<Exclude<Trait, ModeTrait>> {
+export interface DefectSetup extends SetupFacts<TeamTrait> {
   /** Of the brokers and controllers, such as 3.9.2. */
   version: string;
   mode: StandingMode;
@@ -51,6 +51,8 @@ export function isSerious({ harm, likelihood, recovery }: Defect): boolean {
   if (harm === 'other' || likelihood === 'rare') return false;
   return likelihood === 'common' ? recovery !== 'automatic' : recovery === 'repair';
 }
+
+export const isCertain = ({ unknown }: Match): boolean => unknown.length === 0;
 
 /**
  * Finds the defects that can strike in operation, worst first. A Java client whose version is unknown or
@@ -123,7 +125,8 @@ function addModeTraits(setup: DefectSetup, modes: readonly StandingMode[]): Setu
   return { ...setup, traits: { ...setup.traits, ...ofModes } };
 }
 
-const isOfCluster = ({ component }: Defect): boolean => component === 'broker' || component === 'controller';
+export const isOfCluster = ({ component }: Defect): boolean =>
+  component === 'broker' || component === 'controller';
 
 /** The versions of the defect's component in this setup, oldest first. */
 function listVersions(defect: Defect, setup: DefectSetup): string[] {
@@ -170,7 +173,7 @@ const listCriteria = ({ defect, unknown }: Match): boolean[] => [
   defect.recovery === 'repair',
 ];
 
-function compareMatches(first: Match, second: Match): number {
+export function compareMatches(first: Match, second: Match): number {
   const [ofFirst, ofSecond] = [listCriteria(first), listCriteria(second)];
   const deciding = ofFirst.findIndex((isMet, index) => isMet !== ofSecond[index]);
   if (deciding === -1) return first.defect.id.localeCompare(second.defect.id);

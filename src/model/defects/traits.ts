@@ -10,9 +10,10 @@ export const traitNames = {
   'separate-controllers': 'separate controllers',
 
   migrated: 'a cluster that was migrated from ZooKeeper',
+  'early-kraft': 'KRaft nodes that were formatted with a Kafka older than 3.3',
   'static-quorum': 'a static controller quorum',
   'dynamic-quorum': 'a dynamic controller quorum',
-  'unadvertised-controllers': 'controllers whose listener is not in advertised.listeners',
+  'unadvertised-controllers': 'controllers that listen on all interfaces and advertise no address',
   'eligible-leader-replicas': 'eligible leader replicas',
   'several-log-directories': 'several log directories on a broker',
   'tiered-storage': 'tiered storage',
@@ -20,6 +21,9 @@ export const traitNames = {
   compaction: 'compacted topics',
   'dynamic-settings': 'dynamic broker settings',
   quotas: 'client quotas',
+
+  'java-23': 'Java 23 or newer',
+  'noexec-tmp': 'a temporary directory that is mounted with noexec',
 
   acls: 'ACLs',
   tls: 'TLS',
@@ -45,4 +49,17 @@ export const traitNames = {
 } as const;
 
 export type Trait = keyof typeof traitNames;
-export type ModeTrait = Extract<Trait, 'zookeeper' | 'kraft' | 'combined-nodes' | 'separate-controllers'>;
+
+const modeTraits = [
+  'zookeeper',
+  'kraft',
+  'combined-nodes',
+  'separate-controllers',
+] as const satisfies Trait[];
+export type ModeTrait = (typeof modeTraits)[number];
+
+/** What a team can answer under `uses` in its project file. */
+export type TeamTrait = Exclude<Trait, ModeTrait>;
+export const teamTraits = Object.keys(traitNames).filter(
+  (trait) => !modeTraits.some((each) => each === trait),
+) as TeamTrait[];

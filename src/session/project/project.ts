@@ -1,5 +1,7 @@
 /** What kafka-chaos.yaml says besides the values of options. */
 import type { Party } from '../../judge/extensions/feature.ts';
+import type { TeamTrait } from '../../model/defects/traits.ts';
+
 export interface Project {
   /** As messages show it. */
   path: string;
@@ -10,6 +12,8 @@ export interface Project {
   limits: Limits;
   /** By the name of an experiment or a risk, or `all`, `upgrade` or `watch`. */
   accept: Readonly<Record<string, Acceptance>>;
+  /** The answers about what the team's files do not show. They decide which defects of Kafka apply. */
+  uses?: Readonly<Partial<Record<TeamTrait, boolean>>> | undefined;
   /** Missing if it does not apply to this command. */
   maxPlannedOutageMs?: number | undefined;
   /** The command of the team's service, or its name in Compose. Also for commands that do not start it. */

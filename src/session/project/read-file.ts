@@ -7,6 +7,7 @@ import { docsPath } from '../../base/installation.ts';
 import { rememberSecrets } from '../../base/secrets/mask-data.ts';
 import { isMap } from '../../base/text/parse-yaml.ts';
 import { readTextFile } from '../../base/text/read-text-file.ts';
+import { teamTraits } from '../../model/defects/traits.ts';
 import { isPath, kebabCase, UnknownExperimentError } from '../../runner/experiment/data-file.ts';
 import { suitePurposes } from '../../runner/experiment/suites.ts';
 import { listExperimentNames } from '../options/experiment-names.ts';
@@ -19,6 +20,7 @@ import {
   readMap,
   readNames,
   readProse,
+  readSwitch,
   readValue,
   refuse,
   refuseUnknown,
@@ -47,7 +49,7 @@ export interface ProjectFile extends Omit<Project, 'set' | 'unused'> {
 }
 
 /** The top-level keys that are not options of `run`. */
-export const ownKeys = ['max-planned-outage', 'suites', 'limits', 'accept'];
+export const ownKeys = ['max-planned-outage', 'suites', 'limits', 'accept', 'uses'];
 
 /** Like `readProjectFile`, but the error about an unknown experiment suggests others. */
 export async function loadProjectFile(path: string, commands: Commands): Promise<ProjectFile> {
@@ -91,6 +93,7 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
       else if (key === 'suites') file.suites = readSuites(field, folder);
       else if (key === 'limits') file.limits = readLimits(field);
       else if (key === 'accept') file.accept = readEach(field, readAcceptance);
+      else if (key === 'uses') file.uses = readEach(field, readAnswer);
       else if (key === 'max-planned-outage')
         file.entries.push({
           name: 'maxPlannedOutage',
@@ -107,6 +110,11 @@ export function readProjectFile(path: string, commands: Commands): ProjectFile {
 
 const readEach = <Value>(field: Field, read: (child: Field) => Value): Record<string, Value> =>
   Object.fromEntries(readMap(field).map((child) => [child.key, read(child)]));
+
+function readAnswer(field: Field): boolean {
+  if (teamTraits.some((trait) => trait === field.key)) return readValue(field, readSwitch);
+  throw refuseUnknown(field, teamTraits, `see ${docsPath('reference/known-defects.md')}`);
+}
 
 /** These built-in suites are newer than project files, whose own suites of the same name take precedence. */
 const laterSuites = ['core', 'extended'];

@@ -75,7 +75,7 @@ export async function selectValues(
     ...written.filter((each) => !set.includes(each)).map((each) => each.split('=')[0]!),
   ];
   const unset = Object.keys(values).filter((name) => values[name] === undefined);
-  const { path, suites, limits, accept } = file;
+  const { path, suites, limits, accept, uses } = file;
   const clientOptions = [...file.entries, { name: 'client', value: typed.client }].flatMap(
     ({ name, value }) => (name === 'client' && value !== undefined ? `${value}` : []),
   );
@@ -84,6 +84,7 @@ export async function selectValues(
     set,
     suites,
     limits,
+    ...(uses && { uses }),
     accept,
     maxPlannedOutageMs: planned?.value as number | undefined,
     service: findValueOfRun(file, ['serviceCommand', 'service']) as string | undefined,

@@ -99,11 +99,7 @@ test('rehearses with the diff, and a go says so first', async () => {
 test('goes on if the only setting of the file was removed', async () => {
   const { settings, configuration } = await check('offsets.commit.required.acks=-1');
   expect(settings.broker).toEqual({});
-  expect(configuration.preflight?.findings).toMatchObject([
-    { remedy: expect.stringMatching(/^upgrade to/) },
-    { problem: expect.stringContaining('KAFKA-20734') },
-    { severity: 'optional', remedy: 'remove it' },
-  ]);
+  expect(configuration.preflight?.findings).toMatchObject([{ severity: 'optional', remedy: 'remove it' }]);
 });
 
 test('adds nothing to the verdict without files', async () => {

@@ -102,6 +102,7 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   'max-planned-outage': ['4s'],
   suites: [{ merge: ['kill-follower'] }],
   limits: [{ 'replication.isrShrinks': 20 }],
+  uses: [{ transactions: true }],
   accept: [{ all: { topics: ['audit'], why: 'one replica on purpose' } }],
 };
 const byType: Record<string, unknown> = {

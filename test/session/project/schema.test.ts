@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { renameOption } from '../../../src/base/compatibility/names.ts';
 import { commands } from '../../../src/entry/extensions.ts';
 import { clientRoles } from '../../../src/model/cluster/team-client.ts';
+import { teamTraits } from '../../../src/model/defects/traits.ts';
 import type { Option } from '../../../src/session/options/option.ts';
 import type { acceptanceKeys } from '../../../src/session/project/objectives.ts';
 import { type Commands, listKeys, listSections } from '../../../src/session/project/option-keys.ts';
@@ -75,6 +76,9 @@ const schema = z
       .record(z.string(), values)
       .describe('your own suites, each a list of experiment names, files or other suites'),
     limits,
+    uses: z
+      .partialRecord(z.enum(teamTraits), z.boolean())
+      .describe("what your files do not show, and Kafka's known defects depend on"),
     accept: z
       .record(z.string(), acceptance)
       .describe('known weaknesses, by the name of an experiment or a risk, "upgrade", "watch" or "all"'),

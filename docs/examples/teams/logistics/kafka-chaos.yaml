@@ -30,6 +30,10 @@ accept:
     of: clients
     why: the test client has the session timeout of the service
 
+# Some of Kafka's known defects depend on this, and no file shows it.
+uses:
+  transactions: false
+
 upgrade:
   to: kraft
 

@@ -27,6 +27,10 @@ accept:
     topics: [page-views]
     why: page views only feed statistics, and are not worth a second replica
 
+# Some of Kafka's known defects depend on this, and no file shows it.
+uses:
+  transactions: false
+
 upgrade:
   to: 4.4.0
 

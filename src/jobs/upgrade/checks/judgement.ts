@@ -34,6 +34,7 @@ import type { FailureComparison } from '../model/upgrade-json.ts';
 import { migrateRehearsal, noEarlierCrash } from './earlier-results.ts';
 import { traceExecution } from './execution.ts';
 import { findOwnTroubles, findTroubles } from './final-state.ts';
+import { checkKnownDefects } from './known-defects.ts';
 import { checkPreflight } from './preflight.ts';
 import { checkRepetitions, setAsideDisturbedAttempts } from './repetitions.ts';
 import { listRollbacks } from './rollback-cost.ts';
@@ -121,6 +122,7 @@ function listStatements(run: CheckedRun): CheckResult[] {
   return [
     // A go begins with its condition.
     ...(preflight === undefined ? [] : [checkPreflight(preflight)]),
+    ...(preflight?.defects === undefined ? [] : [checkKnownDefects(preflight.defects)]),
     ...ownTroubles.map(stateOwnTrouble),
     ...runChecks([healthyBefore], run),
     ...runChecks([testRecords], run).map((each) => ifComplete(claiming(describeNoLoss(run), each))),

@@ -40,3 +40,8 @@ export function getStageKind(step: PlannedStep, { mode, from, via }: Route): Sta
       : step.what !== 'finalize';
   return hasZooKeeper ? 'zookeeper-upgrade' : 'upgrade';
 }
+
+export const describeStage = ({ kind, from, to }: Stage): string =>
+  kind === 'migration'
+    ? `migrate from ZooKeeper to KRaft on Kafka ${from}`
+    : `upgrade from Kafka ${from} to ${to} ${kind === 'upgrade' ? 'in KRaft' : 'with ZooKeeper'}`;

@@ -28,10 +28,46 @@ const finding = z.object({
 });
 export type Finding = z.output<typeof finding>;
 
+/**
+ * What a defect means for the change, the worst first. `none` is a serious one that neither stops it nor is a
+ * step of the runbook, `unknown` a serious one that may not apply, and `lesser` one that is not serious.
+ */
+export const consequences = ['no-go', 'workaround', 'none', 'unknown', 'lesser'] as const;
+export type Consequence = (typeof consequences)[number];
+
+const defect = z.object({
+  id: z.string(),
+  effect: z.string(),
+  onlyWith: z.string().optional().describe('What it needs, and the files neither show nor rule out'),
+});
+
+const knownDefect = defect.extend({
+  consequence: z.enum(consequences),
+  foundIn: z.string().describe('Such as "Kafka 4.4.0" or "Java client 3.9.1"'),
+  fixedIn: z.string().optional().describe('The next release without it'),
+  harm: z.string(),
+  likelihood: z.string(),
+  isNew: z.boolean().describe('Whether only the change exposes the setup to it'),
+  workaround: z.string().optional(),
+  acceptedBecause: z.string().optional().describe('Why the project file accepts it'),
+});
+export type KnownDefect = z.output<typeof knownDefect>;
+
+const knownDefects = z.object({
+  date: z.string().describe('The day up to which the catalogue has the fixes of Kafka'),
+  exposed: z
+    .array(knownDefect)
+    .describe('The defects that may apply during or after the change, worst first'),
+  cured: z.array(defect.extend({ isSerious: z.boolean() })),
+  questions: texts.describe('The traits that the project file should answer under "uses"'),
+});
+export type KnownDefects = z.output<typeof knownDefects>;
+
 const preflight = z.object({
   findings: z.array(finding),
   diff: texts.describe("The changes to the user's settings, as the lines of a diff"),
   notChecked: z.array(gapSchema),
+  defects: knownDefects.optional().describe("Kafka's known defects; missing in earlier results"),
 });
 export type Preflight = z.output<typeof preflight>;
 

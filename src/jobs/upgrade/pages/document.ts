@@ -29,16 +29,18 @@ import { addTimeline } from '../../../judge/storage/read-results.ts';
 import { summarizeGaps } from '../../../reports/gap-summary.ts';
 import { renderStaticPage } from '../../../reports/html/html-file.ts';
 import { describeRehearsal, type Rehearsal } from '../checks/rehearsal.ts';
-import { listStages, type Stage } from '../model/stages.ts';
+import { describeStage, listStages } from '../model/stages.ts';
 import { writeUpgradeRequest } from '../model/upgrade-file.ts';
 import type { ConfigurationSummary, UpgradeRequest } from '../model/upgrade-json.ts';
 import { renderRunbookHtml, renderRunbookMarkdown, writeRunbook } from '../runbook/runbook.ts';
 import { writeAbout, writeConfiguration } from './about.ts';
 import { writeFailureComparison } from './before-after.ts';
 import { summarizeBehaviour, writeBehaviour } from './behaviour.ts';
+import { writeChangeSize } from './change-size.ts';
 import { writeApplications, writeImpact } from './impact.ts';
+import { summarizeDefects, writeDefects } from './known-defects.ts';
 import { writeProductionChecks } from './production-checks.ts';
-import { writeLastResort, writeRollbacks } from './rollbacks.ts';
+import { writeLastResort, writePointsOfNoReturn, writeRollbacks } from './rollbacks.ts';
 import { writeFaults, writePhases, writeSteps } from './steps.ts';
 import {
   listGaps,
@@ -63,9 +65,15 @@ export function readRehearsal(
 /** What a change board needs for its decision: one page. */
 const writeDecision = (rehearsal: Rehearsal, runbook: string): Content => {
   const { request, report } = rehearsal;
+  const changes = hasChanges(rehearsal) && writeRequiredChanges(rehearsal);
+  const plan = group(writeChangeSize(rehearsal), report && writePointsOfNoReturn(report, request));
+  const overview = report
+    ? styled('overview', group(writeImpact(report, request), styled('plan', plan)))
+    : plan;
   return [
-    hasChanges(rehearsal) && writeRequiredChanges(rehearsal),
-    report && writeImpact(report, request),
+    // After a no-go, there is nothing to schedule yet.
+    rehearsal.verdict === 'no-go' ? [changes, overview] : [overview, changes],
+    summarizeDefects(request),
     writeBehaviour(rehearsal),
     report && writeRollbacks(report, request),
     writeNotChecked(rehearsal),
@@ -86,6 +94,7 @@ function writeDetails(rehearsal: Rehearsal): Block {
       'Details',
       writeEdits(request),
       hasChanges(rehearsal) && writeProductionChecks(request, []),
+      writeDefects(request),
     );
   return section(
     'Details',
@@ -99,6 +108,7 @@ function writeDetails(rehearsal: Rehearsal): Block {
     writePhases(report),
     writeConfiguration(rehearsal),
     request.beforeAfter && writeFailureComparison(request.beforeAfter),
+    writeDefects(request),
   );
 }
 
@@ -143,6 +153,7 @@ export function formatVerdict(rehearsal: Rehearsal): string {
   return `\n${formatBlocks(
     group(`${title}:`, conclusion, list(grounds)),
     listRequiredChanges(rehearsal).length > 0 && writeRequiredChanges(rehearsal),
+    summarizeDefects(rehearsal.request),
     summarizeBehaviour(rehearsal),
     group(summarizeGaps(gaps, (gap) => !gap.isMinorInUpgrade)),
   )}`;
@@ -161,6 +172,7 @@ export function formatPreflight(
   const request = { ...planned, configuration: found as ConfigurationSummary };
   return formatBlocks(
     listRequiredChanges({ request }).length > 0 && writeRequiredChanges({ request }),
+    summarizeDefects(request, { hasLesser: true }),
     writeEdits(request, maxDiffLines),
     writeNotChecked({ request, report: null }),
   );
@@ -174,8 +186,3 @@ export function formatStages(request: UpgradeRequest): string {
     length > 1 && section(`One cluster goes through ${length} stages:`, numberedList(stages)),
   );
 }
-
-const describeStage = ({ kind, from, to }: Stage): string =>
-  kind === 'migration'
-    ? `migrate from ZooKeeper to KRaft on Kafka ${from}`
-    : `upgrade from Kafka ${from} to ${to} ${kind === 'upgrade' ? 'in KRaft' : 'with ZooKeeper'}`;

@@ -31,12 +31,21 @@ const ofMigration: Record<ReversiblePhase, Row> = {
 const isPointOfNoReturn = ({ after }: RollbackOption): boolean =>
   after === 'finalized' || after === 'finalize' || after === 'raise-protocol';
 
-export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeRequest): Content {
+export function writePointsOfNoReturn({ rollbacks }: UpgradeReport, request: UpgradeRequest): Content {
   if (rollbacks.length === 0) return undefined;
   const points = [
     ...describePreparation(request),
     ...rollbacks.filter(isPointOfNoReturn).map((point) => describePoint(point, request)),
   ];
+  const none = 'There is none, because this upgrade raises no protocol version and no feature.';
+  return section(
+    points.length > 1 ? 'Points of no return' : 'Point of no return',
+    list(points.length > 0 ? points : [none]),
+  );
+}
+
+export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeRequest): Content {
+  if (rollbacks.length === 0) return undefined;
   const manager = findManager(request);
   const ways = rollbacks.filter((option) => !isPointOfNoReturn(option));
   const byState = Map.groupBy(ways, (option) => describeWayBack(option, request)[0]);
@@ -44,11 +53,9 @@ export function writeRollbacks({ rollbacks }: UpgradeReport, request: UpgradeReq
     ...describeWayBack(same[0]!, request),
     isRehearsed(same[0]!, rollbacks) ? 'yes' : 'no',
   ]);
-  const title = points.length > 1 ? 'Points of no return' : 'Point of no return';
-  const none = 'There is none, because this upgrade raises no protocol version and no feature.';
+  const title = 'Way back';
   return section(
     title,
-    list(points.length > 0 ? points : [none]),
     manager === undefined
       ? table({ title, heads: ['state', 'way back', 'rehearsed'], rows })
       : describeManager(manager),

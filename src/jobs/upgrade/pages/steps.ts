@@ -24,40 +24,70 @@ import type { Rehearsal, UpgradeReport } from '../checks/rehearsal.ts';
 import { phaseResults } from '../checks/step-names.ts';
 import type { Step } from '../checks/steps.ts';
 import { findStage, getStageKind, type Route } from '../model/stages.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
+import { findManager, outlineRunbook, type StepId } from '../runbook/outline.ts';
 
 const stepColumns = [
-  ...['', 'step', 'start', 'duration', 'writes unavailable', 'reads unavailable', 'leader changes'],
-  ...['failed writes', 'slowest write', 'p99 write latency', 'max. consumer lag', 'rollback'],
+  ...[
+    '',
+    'step',
+    'rollback',
+    'start',
+    'duration',
+    'writes unavailable',
+    'reads unavailable',
+    'leader changes',
+  ],
+  ...['failed writes', 'slowest write', 'p99 write latency', 'max. consumer lag'],
 ];
 
 /** Leaves out columns without any value. */
 export function writeSteps({ request }: Rehearsal, report: UpgradeReport): Block {
   const { steps, outside, missing } = report;
   const hasOutside = outside.writes.spans.length + (outside.reads?.spans.length ?? 0) > 0;
-  const rows = steps.map((step, i) => writeStep(step, i + 1, request));
+  const numbers = numberSteps(steps, request);
+  const rows = steps.map((step, i) => writeStep(step, numbers[i]!, request));
   if (hasOutside) {
     const [writes, reads] = formatOutages(outside);
-    rows.push(['', 'between or after steps', '–', '–', writes, reads, '–', '–', '–', '–', '–', '–']);
+    rows.push(['', 'between or after steps', '–', '–', '–', writes, reads, '–', '–', '–', '–', '–']);
   }
   const isUsed = (_: string, column: number) => rows.some((row) => row[column] !== '–');
   const title = 'Steps of the rehearsal';
   return section(
     title,
-    drawSteps(report),
+    drawSteps(report, numbers),
     table({ title, heads: stepColumns.filter(isUsed), rows: rows.map((row) => row.filter(isUsed)) }),
+    findManager(request) === undefined &&
+      'The numbers are those of the steps in the runbook. A way back has none.',
     missing.length > 0 && `Not completed: ${missing.join(', ')}.`,
     '"Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.',
     'The test client does not retry. Where it counts a failed write, a client that retries would see a delay. The test client reads without a consumer group. A consumer group can wait longer, for example until its old session expires.',
   );
 }
 
-function writeStep(step: Step, number: number, route: Route): string[] {
+/** The numbers that the runbook has for these steps, so that "step 4" means one thing in both documents. */
+function numberSteps(steps: readonly Step[], request: UpgradeRequest): string[] {
+  const outline = outlineRunbook(request);
+  if (outline.length === 0) return steps.map((_, i) => String(i + 1));
+  const findId = (step: Step): StepId | undefined => {
+    if (step.what === 'finalize') return 'features';
+    if (step.what === 'raise-protocol') return 'protocol';
+    if (step.what === 'migrate') return step.phase === 'copied' ? 'dual-write' : step.phase;
+    if (step.what !== 'roll' || step.isRollback) return undefined;
+    if (getStageKind(step, request) === 'zookeeper-upgrade') return 'zookeeper-upgrade';
+    return step.node.startsWith('controller') ? 'controller-upgrade' : 'broker-upgrade';
+  };
+  return steps.map((step) => String(outline.find(({ id }) => id === findId(step))?.number ?? ''));
+}
+
+function writeStep(step: Step, number: string, route: Route): string[] {
   const { name, earlier, fromMs, toMs, damage, canRollBack } = step;
   const kind = getStageKind(step, route);
   const target = kind === 'migration' ? 'ZooKeeper' : (findStage(route, kind) ?? route).from;
   return [
-    String(number),
+    number,
     earlier === undefined ? name : `${name} (attempt ${earlier.length + 1})`,
+    canRollBack ? `to ${target}` : 'impossible',
     formatDuration(fromMs),
     formatDuration(toMs - fromMs),
     ...formatOutages(damage),
@@ -66,7 +96,6 @@ function writeStep(step: Step, number: number, route: Route): string[] {
     formatKnown(damage.slowestMs, (slowest) => formatBounds(slowest, formatDuration), '–'),
     formatKnown(damage.p99Ms, formatDuration, '–'),
     formatKnown(damage.maxLag, (lag) => formatBounds(lag, formatCount), '–'),
-    canRollBack ? `to ${target}` : 'impossible',
   ];
 }
 
@@ -84,7 +113,7 @@ export function writePhases({ steps }: UpgradeReport): Block {
 }
 
 /** Draws the steps and the outages on a common time axis. Positions in per cent also fit a phone. */
-function drawSteps({ steps, outside }: UpgradeReport): Content {
+function drawSteps({ steps, outside }: UpgradeReport, numbers: readonly string[]): Content {
   const first = steps[0];
   if (first === undefined) return undefined;
   const outages = [...steps.map(({ damage }) => damage), outside];
@@ -101,14 +130,14 @@ function drawSteps({ steps, outside }: UpgradeReport): Content {
     shape(
       'div',
       { class: 'lane steps' },
-      ...steps.map((step, i) => draw(`band ${step.what}`, step, step.name, `${i + 1}`)),
+      ...steps.map((step, i) => draw(`band ${step.what}`, step, step.name, numbers[i])),
     ),
     shape('div', { class: 'lane' }, ...writes.map((span) => draw('block writes', span))),
     shape('div', { class: 'lane' }, ...reads.map((span) => draw('block reads', span))),
   ];
-  const description = steps.map(({ name, damage }, i) => {
+  const description = steps.map(({ name, damage }) => {
     const outage = formatUnavailability(damage.writes);
-    return `${i + 1}: ${name}${outage === 'none' ? '' : `, writes unavailable for ${outage}`}`;
+    return `${name}${outage === 'none' ? '' : `, writes unavailable for ${outage}`}`;
   });
   const names = { band: 'step ', 'block writes': 'writes unavailable ', 'block reads': 'reads unavailable' };
   const key = Object.entries(names).flatMap(([kind, name]) => [shape('i', { class: kind }), name]);

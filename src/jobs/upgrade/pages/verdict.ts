@@ -29,7 +29,8 @@ import { verdictWords } from '../../../reports/run/verdict-word.ts';
 import { changesTitle, listBlockers, preflightTitle } from '../checks/preflight.ts';
 import type { Rehearsal, UpgradeReport } from '../checks/rehearsal.ts';
 import type { Finding, UpgradeRequest } from '../model/upgrade-json.ts';
-import { findStepOfFinding, listFindings } from '../runbook/outline.ts';
+import { findStepOfFinding, listFindings, listWorkarounds } from '../runbook/outline.ts';
+import { defectsTitle } from './known-defects.ts';
 
 export interface Verdict {
   /** "Go, Kafka 3.9.2 to 4.3.1 in KRaft". */
@@ -72,17 +73,23 @@ function conclude(rehearsal: Rehearsal): string {
   const subject = request.mode === 'zk-to-kraft' ? 'the migration' : 'the upgrade';
   const { length } = listRequiredChanges(rehearsal);
   const changes = `the ${length === 1 ? 'change' : pluralize(length, 'change')} under "${changesTitle}"`;
-  if (verdict === 'go')
-    return length === 0
+  if (verdict === 'go') {
+    const workarounds = listWorkarounds(request).length;
+    const conditions = [
+      length > 0 && changes,
+      workarounds > 0 && `the ${workarounds === 1 ? 'workaround' : 'workarounds'} under "${defectsTitle}"`,
+    ].filter((condition) => condition !== false);
+    return conditions.length === 0
       ? `The rehearsal succeeded, so ${subject} can go ahead.`
-      : `The rehearsal succeeded, but ${subject} can go ahead only with ${changes}.`;
+      : `The rehearsal succeeded, but ${subject} can go ahead only with ${conditions.join(', and ')}.`;
+  }
   if (verdict === 'no-go')
     return `Do not start ${subject}.${length === 0 ? '' : ` It needs ${changes}, and a new rehearsal.`}`;
   const besides = length === 0 ? '' : ` In any case, ${subject} needs ${changes}.`;
   return `The rehearsal does not show whether ${subject} is safe, so rehearse again before you approve it.${besides}`;
 }
 
-function listGrounds({ request, report, reasons, otherAttempts }: Rehearsal): string[] {
+function listGrounds({ request, report, verdict, reasons, advice, otherAttempts }: Rehearsal): string[] {
   const { length } = listBlockers(request.configuration?.preflight);
   if (report === null && length > 0)
     return [
@@ -90,6 +97,8 @@ function listGrounds({ request, report, reasons, otherAttempts }: Rehearsal): st
     ];
   return [
     ...reasons.map(endSentence),
+    // The remedies of a no-go are changes to the cluster, but these are changes to the rehearsal.
+    ...(verdict === 'inconclusive' ? (advice ?? []) : []),
     ...otherAttempts.map((other) =>
       [
         `The verdict of another attempt was ${verdictWords[other.verdict]}.`,
@@ -245,9 +254,11 @@ export function writeChecklist({ checklist }: UpgradeReport, request: Rehearsal[
   const markOf = (passed: boolean | null): Text =>
     passed === null ? '–' : drawSign(passed ? '✓' : '✗', passed ? 'passed' : 'failed');
   // Earlier versions did not count every required change in this check.
-  const ofFiles = listRequiredChanges({ request }).length > 0 && {
+  const hasChanges = listRequiredChanges({ request }).length > 0;
+  const lacksFiles = request.configuration?.file === null && request.configuration.topics === undefined;
+  const ofFiles = (hasChanges || lacksFiles) && {
     passed: null,
-    finding: `see "${changesTitle}"`,
+    finding: hasChanges ? `see "${changesTitle}"` : 'neither --broker-config nor --topics was given',
   };
   const rows = checklist
     .map((check) => ({ ...check, ...(check.title === preflightTitle && ofFiles) }))

@@ -19,7 +19,6 @@ import { checkMigrationLimits } from './migration-limits.ts';
 import { checkOperatorVersion } from './operator-version.ts';
 import { askParser } from './parser.ts';
 import { omitKeys } from './parser-input.ts';
-import { checkPatches } from './patches.ts';
 import { checkPresentState } from './present-state.ts';
 import { checkProtocolVersion } from './protocol-version.ts';
 import { checkReplicas } from './replicas.ts';
@@ -40,7 +39,6 @@ export function inspectFiles(files: SetupFiles, upgrade: Upgrade): SetupProblem[
     ...checkOperatorVersion(files, upgrade).findings,
     ...checkReplicas(files, upgrade),
     ...ofNotes,
-    ...checkPatches(settings, upgrade, files.topics),
   ];
 }
 

@@ -79,7 +79,7 @@ function checkCopy({ brokers }: StepContext): Instructions {
   const canDelete = brokers['delete.topic.enable']?.toLowerCase() !== 'false';
   return {
     blocks: [
-      'The controllers now manage the cluster, and write every change to ZooKeeper too (dual write). You can stay in this state until you trust the controllers.',
+      'The controllers now manage the cluster, and write every change to ZooKeeper too (dual write). Stay in this state only as long as you need to trust the controllers.',
       place('one controller'),
       check(passGate('copied', 'The metadata was copied.'), {
         meaning: 'A KRaft controller has taken over.',

@@ -4,10 +4,11 @@ import { getRelease } from '../../../model/cluster/mode.ts';
 import { planRequest } from '../checks/match-steps.ts';
 import type { ForwardPart } from '../model/plan.ts';
 import { getStageKind, listStages, protocolKey, type Stage } from '../model/stages.ts';
-import type { Finding, UpgradeRequest } from '../model/upgrade-json.ts';
+import type { Finding, KnownDefect, KnownDefects, UpgradeRequest } from '../model/upgrade-json.ts';
 
 export type StepId =
   | 'start'
+  | 'workarounds'
   | 'preparation'
   | 'zookeeper-upgrade'
   | 'protocol'
@@ -40,6 +41,12 @@ export const findManager = ({ configuration }: UpgradeRequest): string | undefin
 export const listFindings = ({ configuration }: UpgradeRequest): Finding[] =>
   configuration?.preflight?.findings ?? [];
 
+export const findDefects = ({ configuration }: UpgradeRequest): KnownDefects | undefined =>
+  configuration?.preflight?.defects;
+
+export const listWorkarounds = (request: UpgradeRequest): KnownDefect[] =>
+  findDefects(request)?.exposed.filter(({ consequence }) => consequence === 'workaround') ?? [];
+
 export function outlineRunbook(request: UpgradeRequest): OutlinedStep[] {
   if (findManager(request) !== undefined) return [];
   const { final } = planRequest({ ...request, rollbackAfter: undefined });
@@ -58,6 +65,7 @@ export function outlineRunbook(request: UpgradeRequest): OutlinedStep[] {
       stage.kind !== 'zookeeper-upgrade' && findings.some(({ step }) => step === 'preparation');
     if (stage === stages.at(-1) && findings.some(({ step }) => step === 'topics')) ids.unshift('topics');
     if (index === 0) ids.unshift('start', ...(needsRestart ? (['preparation'] as const) : []));
+    if (index === 0 && listWorkarounds(request).length > 0) ids.splice(1, 0, 'workarounds');
     return ids.map((id) => ({ id, stage }));
   });
   const raisesProtocol = findings.some(
@@ -105,6 +113,7 @@ function listStepIds(part: ForwardPart, stage: Stage): StepId[] {
 function nameStep(id: StepId, { to }: Stage, { mode }: UpgradeRequest): string {
   const titles: Record<StepId, string> = {
     start: 'Check the cluster',
+    workarounds: "Work around Kafka's known defects",
     preparation: 'Prepare the brokers',
     'zookeeper-upgrade': `Restart the brokers with Kafka ${to}`,
     protocol: 'Upgrade the protocol version',

@@ -18,7 +18,7 @@ const points: Partial<Record<StepId, RollbackOption['after']>> = {
 };
 
 export function describeRollbackStatus(step: OutlinedStep, { report, command }: Rehearsal): Content {
-  if (step.id === 'start' || step.isIrreversible) return undefined;
+  if (step.id === 'start' || step.id === 'workarounds' || step.isIrreversible) return undefined;
   const after = points[step.id];
   if (after === undefined)
     return 'This way back was not rehearsed. kafka-chaos cannot rehearse it, so try it on a staging cluster.';

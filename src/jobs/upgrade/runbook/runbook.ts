@@ -29,6 +29,7 @@ import { formatDiff, readBrokerSettings } from './properties.ts';
 import { describeRollbackStatus } from './rollback-status.ts';
 import { upgradeSteps } from './upgrade-steps.ts';
 import { declareFunctions, declareVariables, getInstallation, isUsed } from './variables-file.ts';
+import { applyWorkarounds, describeWorkarounds } from './workarounds.ts';
 
 interface Runbook {
   title: string;
@@ -39,7 +40,12 @@ interface Runbook {
 
 type Section = Instructions & { title: string };
 
-const writers: Record<StepId, StepWriter> = { start: checkCluster, ...upgradeSteps, ...migrationSteps };
+const writers: Record<StepId, StepWriter> = {
+  start: checkCluster,
+  workarounds: applyWorkarounds,
+  ...upgradeSteps,
+  ...migrationSteps,
+};
 
 export function writeRunbook(rehearsal: Rehearsal): Runbook {
   const { request, verdict } = rehearsal;
@@ -56,6 +62,7 @@ export function writeRunbook(rehearsal: Rehearsal): Runbook {
   const introduce = (report: string): Content => [
     paragraph(before, link(report, report), after),
     (manager === undefined ? describeUse() : describeManager(manager, request)).map(text),
+    manager !== undefined && describeWorkarounds(request),
   ];
   if (manager !== undefined) return { title, introduce, sections: [] };
   const steps = writeSteps(rehearsal);

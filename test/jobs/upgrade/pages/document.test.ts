@@ -51,10 +51,6 @@ describe('upgrade.md', () => {
       - No acknowledged record was lost.
       - Writes were unavailable for 700 ms to 1.0 s.
 
-      ## What must change first
-
-      kafka-chaos found nothing that must change.
-
       ## What users will notice
 
       |  |  |
@@ -63,9 +59,23 @@ describe('upgrade.md', () => {
       | Consumers | Reads from the test topic were unavailable for 600 ms to 1.1 s while broker-1 restarted with Kafka 4.3.1 (limit 10.0 s). |
       | Test records | Kafka acknowledged 4,812 records. Lost: 0. Duplicated: 0. |
 
+      ## What to plan for
+
+      |  |  |
+      | --- | --- |
+      | Change windows | 2: one for the restarts, and one for the point of no return, after the cluster has run well for some days |
+      | Restarts | 1 restart of each broker and 1 restart of each controller, one node at a time |
+      | New machines | none |
+
       ## Point of no return
 
       - There is no way back to Kafka 3.9.2 once the features are upgraded (step 4 of the runbook).
+
+      ## What must change first
+
+      kafka-chaos found nothing that must change.
+
+      ## Way back
 
       | state | way back | rehearsed |
       | --- | --- | --- |
@@ -131,21 +141,23 @@ describe('upgrade.md', () => {
 
       ## Steps of the rehearsal
 
-      |  | step | start | duration | writes unavailable | reads unavailable | leader changes | failed writes | rollback |
+      |  | step | rollback | start | duration | writes unavailable | reads unavailable | leader changes | failed writes |
       | --- | --- | --- | --- | --- | --- | --- | --- | --- |
-      | 1 | restart of controller-1 with Kafka 4.3.1 | 10.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 2 | restart of controller-2 with Kafka 4.3.1 | 20.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 3 | restart of controller-3 with Kafka 4.3.1 | 30.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 4 | rollback of controller-1 to Kafka 3.9.2 | 40.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 5 | rollback of controller-2 to Kafka 3.9.2 | 50.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 6 | rollback of controller-3 to Kafka 3.9.2 | 60.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 7 | restart of controller-1 with Kafka 4.3.1 | 70.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 8 | restart of controller-2 with Kafka 4.3.1 | 80.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 9 | restart of controller-3 with Kafka 4.3.1 | 90.0 s | 10.0 s | none | none | 0 | 0 | to 3.9.2 |
-      | 10 | restart of broker-1 with Kafka 4.3.1 | 100 s | 10.0 s | 700 ms to 1.0 s (total 800 ms to 1.3 s) | 600 ms to 1.1 s | 1 | 14 | to 3.9.2 |
-      | 11 | restart of broker-2 with Kafka 4.3.1 | 110 s | 10.0 s | 310 to 400 ms | none | 1 | 0 | to 3.9.2 |
-      | 12 | restart of broker-3 with Kafka 4.3.1 | 120 s | 10.0 s | none | none | 0 | 3 | to 3.9.2 |
-      | 13 | feature upgrade | 130 s | 1.0 s | none | none | 0 | 0 | impossible |
+      | 2 | restart of controller-1 with Kafka 4.3.1 | to 3.9.2 | 10.0 s | 10.0 s | none | none | 0 | 0 |
+      | 2 | restart of controller-2 with Kafka 4.3.1 | to 3.9.2 | 20.0 s | 10.0 s | none | none | 0 | 0 |
+      | 2 | restart of controller-3 with Kafka 4.3.1 | to 3.9.2 | 30.0 s | 10.0 s | none | none | 0 | 0 |
+      |  | rollback of controller-1 to Kafka 3.9.2 | to 3.9.2 | 40.0 s | 10.0 s | none | none | 0 | 0 |
+      |  | rollback of controller-2 to Kafka 3.9.2 | to 3.9.2 | 50.0 s | 10.0 s | none | none | 0 | 0 |
+      |  | rollback of controller-3 to Kafka 3.9.2 | to 3.9.2 | 60.0 s | 10.0 s | none | none | 0 | 0 |
+      | 2 | restart of controller-1 with Kafka 4.3.1 | to 3.9.2 | 70.0 s | 10.0 s | none | none | 0 | 0 |
+      | 2 | restart of controller-2 with Kafka 4.3.1 | to 3.9.2 | 80.0 s | 10.0 s | none | none | 0 | 0 |
+      | 2 | restart of controller-3 with Kafka 4.3.1 | to 3.9.2 | 90.0 s | 10.0 s | none | none | 0 | 0 |
+      | 3 | restart of broker-1 with Kafka 4.3.1 | to 3.9.2 | 100 s | 10.0 s | 700 ms to 1.0 s (total 800 ms to 1.3 s) | 600 ms to 1.1 s | 1 | 14 |
+      | 3 | restart of broker-2 with Kafka 4.3.1 | to 3.9.2 | 110 s | 10.0 s | 310 to 400 ms | none | 1 | 0 |
+      | 3 | restart of broker-3 with Kafka 4.3.1 | to 3.9.2 | 120 s | 10.0 s | none | none | 0 | 3 |
+      | 4 | feature upgrade | impossible | 130 s | 1.0 s | none | none | 0 | 0 |
+
+      The numbers are those of the steps in the runbook. A way back has none.
 
       "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.
 

@@ -8,9 +8,7 @@ import {
   renderUpgradeMarkdown,
 } from '../../../../src/jobs/upgrade/pages/document.ts';
 import { listRequiredChanges, writeVerdict } from '../../../../src/jobs/upgrade/pages/verdict.ts';
-import { checkPatches } from '../../../../src/jobs/upgrade/preflight/patches.ts';
 import { outlineRunbook } from '../../../../src/jobs/upgrade/runbook/outline.ts';
-import { maskFinding } from '../../../../src/jobs/upgrade/runbook-input.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
 import { migrateRun, readResults } from '../../../../src/judge/storage/read-results.ts';
 import { adviceOnDefect } from '../../../../src/judge/verdicts/checks/whole-cluster/define.ts';
@@ -83,15 +81,15 @@ describe('"What must change first"', () => {
   it('names the version with the fix, in place of the general advice on defects', () => {
     const rehearsal = { ...rehearseMigration(longOutage), advice: [adviceOnDefect] };
     expect(listRequiredChanges(rehearsal)).toContain(adviceOnDefect);
-    const findings = checkPatches({}, { from: '4.1.2', to: '4.2.0', mode: 'kraft' }).map(maskFinding);
+    const findings = [
+      { severity: 'required', problem: 'a defect', remedy: 'take 4.2.2', fixedVersion: '4.2.2' } as const,
+    ];
     const configuration = {
       ...rehearsal.request.configuration!,
       preflight: { findings, diff: [], notChecked: [] },
     };
     expect(listRequiredChanges({ ...rehearsal, request: { ...rehearsal.request, configuration } })).toEqual([
-      expect.stringMatching(
-        /^Kafka 4\.2\.0 has 3 known bugs\. KAFKA-20322: .* Upgrade to 4\.2\.2 instead\.$/,
-      ),
+      'A defect. Take 4.2.2.',
     ]);
   });
 
@@ -177,7 +175,7 @@ describe('the way back', () => {
   });
 
   it('is not promised if a provider restarts the brokers', () => {
-    const section = readSection(rehearseMigration({}, { managedBy: 'Amazon MSK' }), 'Points of no return');
+    const section = readSection(rehearseMigration({}, { managedBy: 'Amazon MSK' }), 'Way back');
     expect(section).toContain('Amazon MSK decides');
     expect(section).not.toMatch(/Restart|of the runbook/);
   });
@@ -199,10 +197,42 @@ describe('the way back', () => {
     const actions = timed([...migrateUntil('dual-write'), ...rollBack('dual-write'), ...fullMigration]);
     const run = literalMigration({ actions, admin: availability([window(47_000, 8_000)]) });
     const rehearsal = evaluateRehearsal({ ...migration, rollbackAfter: 'dual-write' }, run);
-    expect(readSection(rehearsal, 'Point of no return')).toMatch(
+    expect(readSection(rehearsal, 'Way back')).toMatch(
       /migration mode \| Stop the KRaft controllers, edit znodes .* no controller.* \| yes \|.*after the phase dual-write took 3 restarts .* Admin requests were unavailable for up to 8\.0 s/s,
     );
   });
+});
+
+it.each<[string, Rehearsal, RegExp]>([
+  [
+    'an upgrade',
+    evaluateRehearsal(request, literalUpgrade()),
+    /windows \| 2:.*1 restart of each broker and 1 restart of each controller.*machines \| none/s,
+  ],
+  [
+    'three stages',
+    readStored('results/reference/teams/logistics/whole-way'),
+    /windows \| 6:.*5 restarts of each broker and 2 restarts of each controller.*machines \| the KRaft/s,
+  ],
+])('tells the change board what to plan for %s', (_, rehearsal, expected) => {
+  expect(readSection(rehearsal, 'What to plan for')).toMatch(expected);
+});
+
+it('gives the point of no return the same number in the table of steps as in the runbook', () => {
+  const { number } = outlineRunbook(request).find(({ isIrreversible }) => isIrreversible)!;
+  const markdown = renderUpgradeMarkdown(evaluateRehearsal(request, literalUpgrade()));
+  expect(markdown.match(/^\| \d+(?= \|.*\| impossible \|)/gm)).toEqual([`| ${number}`]);
+});
+
+it('does not tick the checks of files that it has not seen', () => {
+  const preflight = { findings: [], diff: [], notChecked: [] };
+  const rehearsal = rehearseMigration({}, { file: null, topics: undefined, preflight });
+  expect(renderUpgradeMarkdown(rehearsal)).toContain('| – | Checks of your files');
+});
+
+it('shows the remedy of an inconclusive rehearsal', () => {
+  const rehearsal = { ...rehearseMigration({ safety: { ...safety, lost: null } }), advice: ['Free a CPU.'] };
+  expect(writeVerdict(rehearsal).grounds).toContain('Free a CPU.');
 });
 
 it('lists each gap once', () => {

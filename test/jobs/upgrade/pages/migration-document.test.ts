@@ -34,10 +34,6 @@ describe('the document of a migration', () => {
       - No acknowledged record was lost.
       - Writes were unavailable for 800 to 900 ms.
 
-      ## What must change first
-
-      kafka-chaos found nothing that must change.
-
       ## What users will notice
 
       |  |  |
@@ -46,9 +42,23 @@ describe('the document of a migration', () => {
       | Consumers | Reads were always available. |
       | Test records | Kafka acknowledged 4,812 records. Lost: 0. Duplicated: 0. |
 
+      ## What to plan for
+
+      |  |  |
+      | --- | --- |
+      | Change windows | 2: one for the restarts, and one for the point of no return, after the cluster has run well for some days |
+      | Restarts | 2 restarts of each broker and 1 restart of each controller, one node at a time |
+      | New machines | the KRaft controllers, usually 3; ZooKeeper is shut down after the migration |
+
       ## Point of no return
 
       - There is no way back to ZooKeeper once the first controller restarts without it (step 6 of the runbook).
+
+      ## What must change first
+
+      kafka-chaos found nothing that must change.
+
+      ## Way back
 
       | state | way back | rehearsed |
       | --- | --- | --- |
@@ -107,34 +117,36 @@ describe('the document of a migration', () => {
 
       ## Steps of the rehearsal
 
-      |  | step | start | duration | writes unavailable | reads unavailable | rollback |
+      |  | step | rollback | start | duration | writes unavailable | reads unavailable |
       | --- | --- | --- | --- | --- | --- | --- |
-      | 1 | start of the controllers | 10.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 2 | restart of broker-1 in migration mode | 12.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 3 | restart of broker-2 in migration mode | 22.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 4 | restart of broker-3 in migration mode | 32.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 5 | registration of the brokers with the controllers | 42.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 6 | copy of the metadata | 44.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 7 | test of the dual write | 46.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 8 | rollback of broker-1 to ZooKeeper | 48.0 s | 10.0 s | 800 to 900 ms | none | to ZooKeeper |
-      | 9 | rollback of broker-2 to ZooKeeper | 58.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 10 | rollback of broker-3 to ZooKeeper | 68.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 11 | end of the rollback to ZooKeeper | 78.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 12 | start of the controllers | 80.0 s | 2.0 s | none | none | to ZooKeeper |
-      | 13 | restart of broker-1 in migration mode | 82.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 14 | restart of broker-2 in migration mode | 92.0 s | 10.0 s | none | none | to ZooKeeper |
-      | 15 | restart of broker-3 in migration mode | 102 s | 10.0 s | none | none | to ZooKeeper |
-      | 16 | registration of the brokers with the controllers | 112 s | 2.0 s | none | none | to ZooKeeper |
-      | 17 | copy of the metadata | 114 s | 2.0 s | none | none | to ZooKeeper |
-      | 18 | test of the dual write | 116 s | 2.0 s | none | none | to ZooKeeper |
-      | 19 | restart of broker-1 in KRaft mode | 118 s | 10.0 s | none | none | to ZooKeeper |
-      | 20 | restart of broker-2 in KRaft mode | 128 s | 10.0 s | none | none | to ZooKeeper |
-      | 21 | restart of broker-3 in KRaft mode | 138 s | 10.0 s | none | none | to ZooKeeper |
-      | 22 | check that all brokers use KRaft | 148 s | 2.0 s | none | none | to ZooKeeper |
-      | 23 | restart of controller-1 without ZooKeeper | 150 s | 10.0 s | none | none | impossible |
-      | 24 | restart of controller-2 without ZooKeeper | 160 s | 10.0 s | 400 ms | none | impossible |
-      | 25 | restart of controller-3 without ZooKeeper | 170 s | 10.0 s | none | none | impossible |
-      | 26 | shutdown of ZooKeeper | 180 s | 2.0 s | none | none | impossible |
+      | 2 | start of the controllers | to ZooKeeper | 10.0 s | 2.0 s | none | none |
+      | 3 | restart of broker-1 in migration mode | to ZooKeeper | 12.0 s | 10.0 s | none | none |
+      | 3 | restart of broker-2 in migration mode | to ZooKeeper | 22.0 s | 10.0 s | none | none |
+      | 3 | restart of broker-3 in migration mode | to ZooKeeper | 32.0 s | 10.0 s | none | none |
+      | 3 | registration of the brokers with the controllers | to ZooKeeper | 42.0 s | 2.0 s | none | none |
+      | 4 | copy of the metadata | to ZooKeeper | 44.0 s | 2.0 s | none | none |
+      | 4 | test of the dual write | to ZooKeeper | 46.0 s | 2.0 s | none | none |
+      |  | rollback of broker-1 to ZooKeeper | to ZooKeeper | 48.0 s | 10.0 s | 800 to 900 ms | none |
+      |  | rollback of broker-2 to ZooKeeper | to ZooKeeper | 58.0 s | 10.0 s | none | none |
+      |  | rollback of broker-3 to ZooKeeper | to ZooKeeper | 68.0 s | 10.0 s | none | none |
+      |  | end of the rollback to ZooKeeper | to ZooKeeper | 78.0 s | 2.0 s | none | none |
+      | 2 | start of the controllers | to ZooKeeper | 80.0 s | 2.0 s | none | none |
+      | 3 | restart of broker-1 in migration mode | to ZooKeeper | 82.0 s | 10.0 s | none | none |
+      | 3 | restart of broker-2 in migration mode | to ZooKeeper | 92.0 s | 10.0 s | none | none |
+      | 3 | restart of broker-3 in migration mode | to ZooKeeper | 102 s | 10.0 s | none | none |
+      | 3 | registration of the brokers with the controllers | to ZooKeeper | 112 s | 2.0 s | none | none |
+      | 4 | copy of the metadata | to ZooKeeper | 114 s | 2.0 s | none | none |
+      | 4 | test of the dual write | to ZooKeeper | 116 s | 2.0 s | none | none |
+      | 5 | restart of broker-1 in KRaft mode | to ZooKeeper | 118 s | 10.0 s | none | none |
+      | 5 | restart of broker-2 in KRaft mode | to ZooKeeper | 128 s | 10.0 s | none | none |
+      | 5 | restart of broker-3 in KRaft mode | to ZooKeeper | 138 s | 10.0 s | none | none |
+      | 5 | check that all brokers use KRaft | to ZooKeeper | 148 s | 2.0 s | none | none |
+      | 6 | restart of controller-1 without ZooKeeper | impossible | 150 s | 10.0 s | none | none |
+      | 6 | restart of controller-2 without ZooKeeper | impossible | 160 s | 10.0 s | 400 ms | none |
+      | 6 | restart of controller-3 without ZooKeeper | impossible | 170 s | 10.0 s | none | none |
+      | 6 | shutdown of ZooKeeper | impossible | 180 s | 2.0 s | none | none |
+
+      The numbers are those of the steps in the runbook. A way back has none.
 
       "Writes unavailable" is the longest outage of a single partition. The total is the time in which at least one partition was unavailable. Where a duration is given as a range, the true value lies within that range. An outage is attributed to the step in which it began.
 

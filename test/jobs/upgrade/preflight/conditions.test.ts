@@ -22,7 +22,7 @@ status: { operatorLastSuccessfulVersion: 1.4.0 }`;
 
 async function dryRun(from: string, to: string, brokers: string, accept = '{}') {
   const home = process.cwd();
-  const project = `broker-config: brokers.txt\naccept: ${accept}`;
+  const project = `broker-config: brokers.txt\naccept: ${accept}\nuses: { transactions: true, share-groups: true }`;
   process.chdir(createFolder({ 'brokers.txt': brokers, 'kafka-chaos.yaml': project }));
   onTestFinished(() => process.chdir(home));
   const { status, stdout, stderr } = await execute(['upgrade', '--from', from, '--to', to, '--dry-run']);
@@ -33,7 +33,7 @@ const accepting = (names: string): string => `{ upgrade: { findings: [${names}],
 
 test.each([
   ['a known bug', '3.7.2', '3.8.0', longRetention, 'KAFKA-17584'],
-  ['several known bugs', '4.1.2', '4.2.0', replicated, 'KAFKA-20322, KAFKA-20505, KAFKA-20254'],
+  ['several known bugs', '4.1.2', '4.2.0', replicated, 'KAFKA-20322, KAFKA-20505, KAFKA-20183'],
   ['a risk', '3.9.2', '4.4.0', `${replicated}transaction.state.log.replication.factor=2`, 'too-few-replicas'],
   ['an edit without a runbook', '3.9.2', '4.4.0', strimzi, timestampLimit],
 ])('%s is a no-go until the team accepts it', async (_, from, to, brokers, names) => {
@@ -48,7 +48,7 @@ test.each([
 test('accepting one bug of a version does not accept the others', async () => {
   const { status, text } = await dryRun('4.1.2', '4.2.0', replicated, accepting('KAFKA-20322'));
   expect(status).toBe(1);
-  expect(text).toContain('findings: [KAFKA-20505, KAFKA-20254]');
+  expect(text).toContain('findings: [KAFKA-20505, KAFKA-20183]');
 });
 
 test('a change that a step of the runbook makes leaves a go', async () => {
