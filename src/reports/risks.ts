@@ -96,14 +96,16 @@ export function answerRisks(assessment: Assessment, options: RiskOptions = {}): 
 
 function describeDefects({ defects }: Assessment): string[] {
   if (defects === undefined) return [];
-  const { version, serious, possible = 0 } = defects;
+  const { version, serious, possible = 0, questions = [] } = defects;
   if (serious === undefined) return [`The catalogue of Kafka's defects does not know version ${version}.`];
-  if (serious.length === 0)
-    return possible === 0
-      ? []
-      : [`${pluralize(possible, 'serious defect')} of Kafka ${version} may apply; "upgrade" tells more.`];
-  const others = possible === 0 ? '' : `, and possibly ${possible} more`;
-  return [`Serious defects of Kafka ${version} for your setup: ${shortenList(serious.join(', '))}${others}.`];
+  if (serious.length + possible === 0) return [];
+  const question =
+    questions.length === 0 ? '' : ` (answer ${questions.join(', ')} under "uses" in the project file)`;
+  const parts = [
+    serious.length > 0 && shortenList(serious.join(', ')),
+    possible > 0 && `${possible} that may apply${question}`,
+  ];
+  return [`Serious defects of Kafka ${version} for your setup: ${parts.filter(Boolean).join(', and ')}.`];
 }
 
 function describeReassignment({ reassignment }: Assessment): string[] {

@@ -43,7 +43,7 @@ export function readUpgrade(
 ): Rehearsal {
   refuseOtherService(files);
   const { to, maxOutage: maxOutageMs = defaultPlannedOutageMs } = flags;
-  const from = flags.from ?? (flags.kafka === undefined ? cluster.kafkaVersion : undefined);
+  const from = findFrom(flags, cluster);
   if (from === undefined || to === undefined) throw new UsageError(aboutMissingVersion);
   const { before, after } = flags;
   if ((before === undefined) !== (after === undefined)) {
@@ -93,14 +93,16 @@ export function readPresentCluster(
   { files, cluster }: Pick<TeamSetup, 'files' | 'cluster'>,
 ): { version: string; mode: StandingMode } {
   refuseOtherService(files);
-  const { from } = flags;
-  const version =
-    from === 'zk' ? (cluster.kafkaVersion ?? defaultKafkaVersion) : (from ?? cluster.kafkaVersion);
+  const from = findFrom(flags, cluster);
+  const version = from === 'zk' ? (cluster.kafkaVersion ?? defaultKafkaVersion) : from;
   if (version === undefined) throw new UsageError(aboutMissingVersion);
   const [mode = 'kraft'] = from === 'zk' ? (['zk'] as const) : findModes(flags, { files, cluster });
   if (!mode.startsWith('zk')) return { version, mode: mode as StandingMode };
   return { version, mode: needsKRaft(version) ? 'kraft' : 'zk' };
 }
+
+const findFrom = ({ from, kafka }: UpgradeFlags, cluster: TeamSetup['cluster']): string | undefined =>
+  from ?? (kafka === undefined ? cluster.kafkaVersion : undefined);
 
 const aboutMissingVersion =
   'your Kafka version is unknown; add --from 3.9.2 for advice on the version to take, and --to 4.3.2 to rehearse the upgrade, or use --from zk --to kraft for a migration';

@@ -58,6 +58,8 @@ export const assessmentSchema = z.object({
       serious: z.array(z.string()).optional(),
       /** How many further serious ones depend on what the files do not show. */
       possible: z.int().optional(),
+      /** The traits that the project file should answer under `uses`. */
+      questions: z.array(z.string()).optional(),
     })
     .optional(),
   /** Whether the risks decide the exit status. */

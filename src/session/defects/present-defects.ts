@@ -35,7 +35,12 @@ export function summarizeDefects(setup: DefectSetup): NonNullable<Assessment['de
   if (!catalogue.releases.includes(version)) return { version };
   const serious = findDefects(catalogue, setup).filter(({ defect }) => isSerious(defect));
   const ids = serious.filter(isCertain).map(({ defect }) => defect.id);
-  return { version, serious: ids, possible: serious.length - ids.length };
+  return {
+    version,
+    serious: ids,
+    possible: serious.length - ids.length,
+    questions: listOpenTraits(serious, setup),
+  };
 }
 
 /** The unknown traits on which a serious defect depends, in the present version or in a newer one. */

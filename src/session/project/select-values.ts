@@ -134,13 +134,14 @@ function listUnusedObjectives(file: ProjectFile, use: CommandUse, names: readonl
     suites: use.ownsTopLevel && names.includes('suite'),
     limits: isJudged(use),
     accept: use.objectives !== undefined,
+    uses: use.assessesRisks,
   };
   const ofOthers =
     use.objectives === 'change'
       ? Object.keys(file.accept).filter((name) => name !== 'all' && name !== use.name && !isRiskName(name))
       : [];
-  const keys = (['suites', 'limits', 'accept'] as const).filter(
-    (key) => Object.keys(file[key]).length > 0 && !isUsed[key],
+  const keys = (['suites', 'limits', 'accept', 'uses'] as const).filter(
+    (key) => Object.keys(file[key] ?? {}).length > 0 && !isUsed[key],
   );
   return [...keys, ...ofOthers.map((name) => `accept.${name}`)];
 }

@@ -102,7 +102,7 @@ const samples: Record<string, [value: unknown, needs?: object]> = {
   'max-planned-outage': ['4s'],
   suites: [{ merge: ['kill-follower'] }],
   limits: [{ 'replication.isrShrinks': 20 }],
-  uses: [{ transactions: true }],
+  uses: [{ transactions: true }, { kafka: '4.4.0', 'broker-config': 'server.properties' }],
   accept: [{ all: { topics: ['audit'], why: 'one replica on purpose' } }],
 };
 const byType: Record<string, unknown> = {

@@ -61,7 +61,7 @@ export function adviseVersion(
   const { route } = winner;
   const manager = findManager(files);
   const stages = listStages(route).map(describeStage);
-  const replace = { '--to': [route.to] };
+  const replace = { '--to': [route.to], '--then': [] };
   const next = typed ? formatRepeatCommand(typed, { replace }) : `upgrade --to ${route.to}`;
   const gaps = listGaps(catalogue, { route, before: setup, after: setup }).map(({ subject }) => subject);
   const text = renderTerminal(

@@ -42,12 +42,13 @@ export function checkDefects(route: Route, before: DefectSources, after: DefectS
     acceptance?.findings?.includes(defect.id) ? acceptance.why : undefined;
   const open = exposed.filter((each) => findReason(each) === undefined);
   const blocking = open.filter(({ remedy }) => remedy !== undefined);
+  const notChecked = listGaps(catalogue, change);
   return {
     findings: [
       ...Array.from(Map.groupBy(blocking, describeRemedy), ([remedy, same]) => describeNoGo(same, remedy)),
       ...(blocking.length === 0 ? suggestPatches(route) : []),
     ],
-    notChecked: listGaps(catalogue, change),
+    notChecked,
     defects: {
       date: catalogue.date,
       exposed: exposed.map((each) => describeDefect(each, findReason(each))),
@@ -57,6 +58,7 @@ export function checkDefects(route: Route, before: DefectSources, after: DefectS
         isSerious: isSerious(defect),
         ...(unknown.length > 0 && { onlyWith: joinWithAnd(unknown.map(describeCondition)) }),
       })),
+      hasGaps: notChecked.length > 0,
       questions: listOpenTraits(open, change.after),
     },
   };

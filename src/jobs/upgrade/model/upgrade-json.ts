@@ -59,6 +59,7 @@ const knownDefects = z.object({
     .array(knownDefect)
     .describe('The defects that may apply during or after the change, worst first'),
   cured: z.array(defect.extend({ isSerious: z.boolean() })),
+  hasGaps: z.boolean().describe('Whether a version of Kafka or of a Java client could not be looked up'),
   questions: texts.describe('The traits that the project file should answer under "uses"'),
 });
 export type KnownDefects = z.output<typeof knownDefects>;

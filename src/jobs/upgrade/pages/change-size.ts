@@ -2,8 +2,8 @@
 
 import { type Block, tableSection } from '../../../base/document/blocks.ts';
 import { joinWithAnd, pluralize } from '../../../base/text/words.ts';
-import type { Rehearsal } from '../checks/rehearsal.ts';
 import { listStages } from '../model/stages.ts';
+import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { findManager, outlineRunbook, type StepId } from '../runbook/outline.ts';
 
 const restartingSteps: Readonly<Record<'broker' | 'controller', readonly StepId[]>> = {
@@ -18,7 +18,7 @@ const restartingSteps: Readonly<Record<'broker' | 'controller', readonly StepId[
   controller: ['finalized', 'controller-upgrade'],
 };
 
-export function writeChangeSize({ request }: Rehearsal): Block {
+export function writeChangeSize(request: UpgradeRequest): Block {
   const { configuration, mode } = request;
   // An operator takes the same steps.
   const steps = outlineRunbook({

@@ -66,14 +66,12 @@ export function readRehearsal(
 const writeDecision = (rehearsal: Rehearsal, runbook: string): Content => {
   const { request, report } = rehearsal;
   const changes = hasChanges(rehearsal) && writeRequiredChanges(rehearsal);
-  const plan = group(writeChangeSize(rehearsal), report && writePointsOfNoReturn(report, request));
-  const overview = report
-    ? styled('overview', group(writeImpact(report, request), styled('plan', plan)))
-    : plan;
+  const plan = report && group(writeChangeSize(request), writePointsOfNoReturn(report, request));
+  const overview = report && styled('overview', group(writeImpact(report, request), plan));
   return [
     // After a no-go, there is nothing to schedule yet.
     rehearsal.verdict === 'no-go' ? [changes, overview] : [overview, changes],
-    summarizeDefects(request),
+    summarizeDefects(request, { where: 'The last part of this report' }),
     writeBehaviour(rehearsal),
     report && writeRollbacks(report, request),
     writeNotChecked(rehearsal),

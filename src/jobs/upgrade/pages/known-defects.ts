@@ -29,11 +29,15 @@ export const askAboutTraits = (traits: readonly string[]): Inline[] => [
 /**
  * The serious defects, for the terminal and for the first page.
  * @param options.hasLesser fills the list with the lesser defects that the change brings
+ * @param options.where what has the complete lists
  */
-export function summarizeDefects(request: UpgradeRequest, { hasLesser = false } = {}): Content {
+export function summarizeDefects(
+  request: UpgradeRequest,
+  { hasLesser = false, where = "The rehearsal's report" } = {},
+): Content {
   const defects = findDefects(request);
   if (defects === undefined) return undefined;
-  const { exposed, cured, questions, date } = defects;
+  const { exposed, cured, questions, date, hasGaps } = defects;
   const isWorthNaming = ({ consequence, isNew, harm, likelihood, onlyWith }: KnownDefect): boolean =>
     consequence === 'lesser'
       ? hasLesser && isNew && harm !== 'other' && likelihood !== 'rare' && onlyWith === undefined
@@ -50,7 +54,8 @@ export function summarizeDefects(request: UpgradeRequest, { hasLesser = false } 
   const others = exposed.length - shown.length;
   return section(
     defectsTitle,
-    !hasSerious && 'No serious defect is known for your setup.',
+    !hasSerious &&
+      `No serious defect is known for your setup${hasGaps ? ', but some versions were not checked' : ''}.`,
     list(
       shown.map(
         (defect) => `${defect.id} (${defect.foundIn}): ${defect.effect} ${describeAction(defect, request)}`,
@@ -61,7 +66,7 @@ export function summarizeDefects(request: UpgradeRequest, { hasLesser = false } 
         `${pluralize(unknown.length, `${shown.length > 0 ? 'further ' : ''}serious defect`)} may apply. `,
         ...question,
       ),
-    `The rehearsal's report lists ${pluralize(others, shown.length > 0 ? 'other defect' : 'defect')} that may apply, and ${cured.length} that the change cures (as of ${date}).`,
+    `${where} lists ${pluralize(others, shown.length > 0 ? 'other defect' : 'defect')} that may apply, and ${cured.length} that the change cures (as of ${date}).`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { execute } from '../../../entry/commands/execute.ts';
 import { createFolder } from '../../init/folder.ts';
@@ -17,7 +18,7 @@ test.each([
 ])('%j gets the advice %s on one screen', async (project, version) => {
   const { status, stdout } = await runIn({ 'kafka-chaos.yaml': project }, 'upgrade');
   expect(status).toBe(0);
-  expect(stdout).toContain(`upgrade --to ${version} --dry-run`);
+  expect(stdout).toContain(`--to ${version} --dry-run`);
   expect(stdout.split('\n').length).toBeLessThanOrEqual(24);
 });
 
@@ -39,4 +40,12 @@ test('the night names the serious defects of the present version', async () => {
   };
   const { stdout } = await runIn(files, 'run', 'kill-leader', '--dry-run');
   expect(stdout).toContain('KAFKA-17584');
+});
+
+test('init asks only about the traits that the files leave open', async () => {
+  const files = { 'server.properties': 'process.roles=broker\ncontroller.quorum.voters=1@a:9093' };
+  await runIn(files, 'init', '--broker-config', 'server.properties');
+  const [, questions] = readFileSync('kafka-chaos.yaml', 'utf8').split('# uses:\n');
+  expect(questions).toContain('transactions: true');
+  expect(questions).not.toMatch(/quorum|tiered/);
 });

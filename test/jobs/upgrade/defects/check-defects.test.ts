@@ -24,6 +24,15 @@ interface Team {
   accepted?: string[];
 }
 
+const project: Project = {
+  path: 'kafka-chaos.yaml',
+  set: [],
+  suites: {},
+  limits: {},
+  accept: {},
+  unused: [],
+};
+
 function check({ mode = 'kraft', from = '3.3.0', to = from, ...team }: Team) {
   const { brokers = '', topic = '', clientFile = 'acks=all', client, uses, accepted } = team;
   const folder = createFolder({
@@ -37,8 +46,10 @@ function check({ mode = 'kraft', from = '3.3.0', to = from, ...team }: Team) {
     clientConfig: join(folder, 'client.properties'),
     client,
   };
-  const accept = accepted ? { upgrade: { why: 'we checked it', findings: accepted } } : {};
-  const sources = { options, files: readSetup(options, () => {}), project: { uses, accept } as Project };
+  const accept = accepted
+    ? { upgrade: { why: 'we checked it', findings: accepted, limits: {}, topics: [] } }
+    : {};
+  const sources = { options, files: readSetup(options, () => {}), project: { ...project, uses, accept } };
   const route = { mode, from, to };
   const { findings, notChecked, defects } = checkDefects(route, sources, sources);
   const configuration = { preflight: { findings, notChecked, defects, diff: [] } };

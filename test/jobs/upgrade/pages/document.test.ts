@@ -241,10 +241,10 @@ describe('upgrade.html', () => {
     const html = renderUpgradeHtml(evaluateRehearsal(request, literalUpgrade({ produce })));
     // From 10 s to 71 s.
     expect(html).toContain(
-      '<i class="band roll" style="left:49.18%;width:16.39%" title="restart of broker-1 with Kafka 4.3.1">4</i>',
+      '<i class="band roll" style="left:49.18%;width:16.39%" title="restart of broker-1 with Kafka 4.3.1">3</i>',
     );
     expect(html).toContain('<i class="block writes" style="left:50%;width:10%"></i>');
-    expect(html).toContain('4: restart of broker-1 with Kafka 4.3.1, writes unavailable for 6.1 s; 5: ');
+    expect(html).toContain('; restart of broker-1 with Kafka 4.3.1, writes unavailable for 6.1 s; ');
   });
 
   it('has no sections without a run', () => {
