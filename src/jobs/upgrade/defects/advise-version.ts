@@ -40,7 +40,7 @@ interface Advice {
 /** @returns the exit status */
 export function adviseVersion(
   flags: UpgradeFlags,
-  { say, typed, project }: Pick<Terminal, 'say' | 'typed' | 'project'>,
+  { say, typed, project }: { [Key in 'say' | 'typed' | 'project']: Terminal[Key] },
 ): number {
   // The advice starts no client and no service, so it does not need their packages.
   const files = readSetup(flags, say);
