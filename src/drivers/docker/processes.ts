@@ -7,7 +7,7 @@ import { EnvironmentError, HarnessError, UsageError } from '../../base/errors.ts
 import type { NodeChange, Replacement } from '../../model/cluster/abilities/processes.ts';
 import { listLogDirectories } from '../../model/cluster/cluster-settings.ts';
 import { type Coordination, getInitialCoordination } from '../../model/cluster/migration.ts';
-import { mergeSettings } from '../../model/cluster/settings.ts';
+import { applyEdit } from '../../model/cluster/settings.ts';
 import { findNode, type Node } from '../../model/cluster/topology.ts';
 import type { BootOptions } from './boot-options.ts';
 import type { ConfigurationContext } from './configuration.ts';
@@ -77,7 +77,7 @@ export function createProcesses(
     const { voters, brokerSettings } = changes.get(node.name) ?? {};
     const context = {
       topology,
-      settings: mergeSettings(settings, { broker: brokerSettings ?? {} }),
+      settings: { ...settings, broker: applyEdit(settings.broker ?? {}, brokerSettings ?? {}) },
       nodeSettings: options.nodeSettings,
       clientPorts,
       coordinatedBy,

@@ -58,6 +58,15 @@ export function mergeSettings(below: Settings, above: Settings): Settings {
   return Object.fromEntries(configurable.map((role) => [role, { ...below[role], ...above[role] }]));
 }
 
+/** Changes the settings of a broker or a topic. In the edit, null removes a setting. */
+export function applyEdit(
+  settings: Readonly<Record<string, string>>,
+  edit: Readonly<Record<string, string | null>>,
+): Readonly<Record<string, string>> {
+  const entries = Object.entries({ ...settings, ...edit });
+  return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== null));
+}
+
 /**
  * Settings of brokers that give replicas to topics without options, as in most production clusters.
  * @param options.hasTopicsFile the topics of that file would inherit `min.insync.replicas`, so it is left out

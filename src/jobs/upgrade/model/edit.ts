@@ -3,8 +3,12 @@ export type Properties = Readonly<Record<string, string>>;
 /** New values by key; null removes a setting. */
 export type Edit = Readonly<Record<string, string | null>>;
 
-/** Changes to the settings of a broker or a topic. */
-export function applyEdit(settings: Properties, edit: Edit): Properties {
-  const entries = Object.entries({ ...settings, ...edit });
-  return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== null));
-}
+export { applyEdit } from '../../../model/cluster/settings.ts';
+
+/** The edit that turns the first settings into the second. */
+export const findDifference = (before: Properties, after: Properties): Edit =>
+  Object.fromEntries(
+    Object.keys({ ...before, ...after })
+      .filter((key) => before[key] !== after[key])
+      .map((key) => [key, after[key] ?? null]),
+  );

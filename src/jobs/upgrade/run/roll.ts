@@ -1,8 +1,9 @@
 import { z } from 'zod';
-import { listMaskedSettings } from '../../../base/secrets/mask-settings.ts';
+import { maskSetting } from '../../../base/secrets/mask-settings.ts';
 import { explainUnsupported } from '../../../model/cluster/mode.ts';
 import { findNodes, type Node } from '../../../model/cluster/topology.ts';
 import { defineStep, type StepContext } from '../../../runner/steps/step.ts';
+import type { Edit } from '../model/edit.ts';
 import { estimatePartMs } from './estimate-part.ts';
 import { observeStep } from './observe-step.ts';
 import { restartOneByOne } from './rolling-restart.ts';
@@ -13,9 +14,11 @@ export const upgradeNeeds = ['processes', 'logs', 'replacement', 'java'] as cons
 export const versionSchema = z.string().regex(/^\d+\.\d+\.\d+$/, 'is not a Kafka version such as 4.3.1');
 
 export const brokerSettingsSchema = z
-  .record(z.string(), z.string())
+  .record(z.string(), z.string().nullable())
   .optional()
-  .describe('broker settings that the nodes get with this restart, until their next one');
+  .describe(
+    'broker settings that the nodes get with this restart, until their next one; null removes a setting',
+  );
 
 export const roll = defineStep({
   kind: 'roll',
@@ -66,8 +69,12 @@ export const roll = defineStep({
   },
 });
 
-const describeVersion = (kafka: string, settings: Readonly<Record<string, string>> = {}) =>
-  [`Kafka ${kafka}`, ...listMaskedSettings(settings)].join(' and ');
+function describeVersion(kafka: string, edit: Edit = {}): string {
+  const settings = Object.entries(edit).map(([key, value]) =>
+    value === null ? `no ${key}` : `${key}=${maskSetting(key, value)}`,
+  );
+  return [`Kafka ${kafka}`, ...settings].join(' and ');
+}
 
 /** What the steps of an upgrade act on. Each action is reported with the time since the one before. */
 export function upgradeContext(context: StepContext<(typeof upgradeNeeds)[number]>): UpgradeContext {

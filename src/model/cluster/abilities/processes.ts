@@ -99,8 +99,8 @@ export interface Memory {
 /** Changes to a node. Missing fields stay the same. */
 export interface NodeChange {
   kafkaVersion?: string;
-  /** Broker settings, in addition to those of the cluster. */
-  brokerSettings?: Readonly<Record<string, string>>;
+  /** Broker settings, in addition to those of the cluster. null removes one of those. */
+  brokerSettings?: Readonly<Record<string, string | null>>;
   coordinatedBy?: Coordination;
   /** The voters of the quorum or ensemble that the node knows from then on. */
   voters?: readonly Node[];
