@@ -49,6 +49,8 @@ export interface BrokerSettings {
   variablePrefix?: string;
   /** The shortest one of all brokers; missing if the format has none. */
   stopTimeout?: StopTimeout | undefined;
+  /** The most storage that a broker claims in Kubernetes; missing if the file does not tell. */
+  diskBytes?: number | undefined;
   /** All settings, by Kafka's names. */
   settings: Record<string, string>;
   /** What the user must be told about the file: phrases without its name. */

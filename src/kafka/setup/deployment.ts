@@ -1,5 +1,5 @@
 /** A file that deploys all nodes of a cluster, as a Compose file and the values of a Helm chart do. */
-import { least } from 'd3-array';
+import { least, max } from 'd3-array';
 import { UsageError } from '../../base/errors.ts';
 import { shortenList } from '../../base/text/words.ts';
 import type { StandingMode } from '../../model/cluster/mode.ts';
@@ -15,6 +15,7 @@ export interface DeployedNode {
   /** Its server.properties, as the image or the chart renders it. It can contain secrets. */
   settings: Settings;
   stopTimeout: StopTimeout;
+  diskBytes?: number | undefined;
   /** Whether a new container begins with an empty disk; undefined if the file does not tell. */
   isEphemeral: boolean | undefined;
 }
@@ -82,6 +83,7 @@ export function describeDeployment(
     ...(typical.differing.length > 0 && { differing: typical.differing }),
     ...(racks.flat().every((each) => /^[\w.-]+$/.test(each ?? '')) && { racks: Object.fromEntries(racks) }),
     stopTimeout: least(brokers, ({ stopTimeout }) => stopTimeout.ms)!.stopTimeout,
+    diskBytes: max(brokers, ({ diskBytes }) => diskBytes),
     deployment: {
       ...known,
       mode,

@@ -51,8 +51,8 @@ export function readSetup(paths: SetupPaths, say: Say): SetupFiles {
 }
 
 /** @throws UsageError if the file is no broker configuration, or has a value that cannot be interpreted */
-export function readBrokerConfigFile(path: string): BrokerConfigFile {
-  const name = `--broker-config ${path}`;
+export function readBrokerConfigFile(path: string, option = '--broker-config'): BrokerConfigFile {
+  const name = `${option} ${path}`;
   const text = readTextFile(path, { name, allowLatin1: true });
   return nameInErrors(name, () => {
     refuseFailedCommand(text);

@@ -1,6 +1,7 @@
 /** What all versions of Bitnami's chart have in common. */
 import { z } from 'zod';
 import type { Gap } from '../../../base/gap.ts';
+import { parseBytes } from '../../../base/text/bytes.ts';
 import { parseProperties } from '../../access/property-lines.ts';
 import { describeCommand } from '../broker-description.ts';
 import type { DeployedNode } from '../deployment.ts';
@@ -53,7 +54,11 @@ export const variables = list(
   z.object({ name: z.string(), value: text(), valueFrom: z.unknown().optional() }),
 );
 
-export const persistence = section({ enabled: toggle(true), mountPath: text('/bitnami/kafka') });
+export const persistence = section({
+  enabled: toggle(true),
+  mountPath: text('/bitnami/kafka'),
+  size: text().transform(parseBytes),
+});
 
 export const zooKeeperFields = {
   zookeeper: section({ enabled: flag.optional(), replicaCount: number(1) }),

@@ -147,6 +147,7 @@ export function renderSinglePool(resource: Resource, version: string | undefined
       name: `kafka-${pod}`,
       settings: { [getIdKey(settings)]: `${firstId + pod}`, ...settings },
       stopTimeout: readGracePeriod(values.terminationGracePeriodSeconds),
+      diskBytes: persistence.size,
       isEphemeral:
         !persistence.enabled || (!existingConfigmap && hasLogsOutside([persistence.mountPath], settings)),
     })),

@@ -162,6 +162,7 @@ function renderPool(
       name: `${name}-${pod}`,
       settings: { ...settings, [getIdKey(settings)]: `${own.minId + pod}` },
       stopTimeout: readGracePeriod(own.terminationGracePeriodSeconds),
+      diskBytes: own.persistence.size,
       isEphemeral: !enabled || (!hasConfigMap && hasLogsOutside([mountPath], settings)),
     })),
   };

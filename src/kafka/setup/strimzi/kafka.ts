@@ -1,8 +1,9 @@
 /** Translates Strimzi's Kafka resource into the settings that the operator gives to the brokers. */
 
-import { least, sum } from 'd3-array';
+import { least, max, sum } from 'd3-array';
 import { z } from 'zod';
 import { UsageError } from '../../../base/errors.ts';
+import { parseBytes } from '../../../base/text/bytes.ts';
 import type { YamlDocument } from '../../../base/text/parse-yaml.ts';
 import type { StandingMode } from '../../../model/cluster/mode.ts';
 import { type BrokerSettings, readGracePeriod } from '../broker-properties.ts';
@@ -64,7 +65,7 @@ const listenerSchema = z.object({
 });
 type Listener = z.output<typeof listenerSchema>;
 
-const volumeSchema = z.object({ type: z.string().optional() });
+const volumeSchema = z.object({ type: z.string().optional(), size: z.string().optional() });
 const storageSchema = optionalMap(volumeSchema.extend({ volumes: optionalMap(z.array(volumeSchema)) }));
 
 const templateSchema = optionalMap(
@@ -129,15 +130,17 @@ export function readStrimziKafka(
     .filter((pool) => (pool.metadata.labels?.[clusterLabel] ?? metadata.name) === metadata.name);
   const pools = poolResources.map(toNodePool);
   const ofBrokers = poolResources.flatMap((pool) => (pool.spec.roles.includes('broker') ? pool.spec : []));
-  const logDirectories = Math.max(
-    ...(pools.length > 0 ? ofBrokers : [spec.kafka]).map(({ storage }) => storage?.volumes?.length ?? 1),
-  );
+  const storages = (pools.length > 0 ? ofBrokers : [spec.kafka]).map(({ storage }) => storage);
+  const logDirectories = Math.max(...storages.map((storage) => storage?.volumes?.length ?? 1));
   const stopTimeouts = (ofBrokers.length > 0 ? ofBrokers : [spec.kafka]).map(({ template }) => {
     const isInherited = mergesTemplates(operator?.version, version) ? !template?.pod : !template;
     return readGracePeriod(
       (isInherited ? spec.kafka.template : template)?.pod?.terminationGracePeriodSeconds,
     );
   });
+  const diskBytes = max(storages, (storage) =>
+    sum(storage?.volumes ?? [storage], (volume) => parseBytes(volume?.size ?? '')),
+  );
   const hasZooKeeper = Boolean(spec.zookeeper) && metadata.annotations?.['strimzi.io/kraft'] !== 'enabled';
   const allPools = [
     ...(pools.length > 0 ? pools : toImplicitPool('kafka', 'broker', spec.kafka)),
@@ -162,6 +165,7 @@ export function readStrimziKafka(
       ...(Boolean(tieredStorage) && { 'remote.log.storage.system.enable': 'true' }),
     },
     stopTimeout: least(stopTimeouts, ({ ms }) => ms),
+    diskBytes: diskBytes || undefined,
     cluster: {
       name: metadata.name,
       version,
