@@ -127,8 +127,10 @@ describe('the runbook', () => {
       const links = await page.locator('.way-back a').all();
       expect(links.length).toBeGreaterThan(0);
       for (const link of links) {
-        const heading = await page.locator(`${await link.getAttribute('href')} h2`).textContent();
-        expect(heading!.toLowerCase()).toContain(`${await link.textContent()}:`);
+        const target = await link.getAttribute('href');
+        expect(await page.locator(`${target} + section h3`).textContent()).toBe('Way back');
+        const heading = await page.locator(`section:has(${target}) > h2`).textContent();
+        expect(await link.textContent()).toContain(heading!.toLowerCase().split(':')[0]);
       }
     }));
 });

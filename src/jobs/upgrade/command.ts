@@ -19,7 +19,7 @@ import { fitReplicasOfTopics } from '../../kafka/setup/fit-setup.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes } from '../../kafka/setup/real-nodes.ts';
 import { findManager } from '../../kafka/setup/real-state.ts';
-import { mergeSettings, type Settings } from '../../model/cluster/settings.ts';
+import { mergeSettings } from '../../model/cluster/settings.ts';
 import { formatClient, parseClients } from '../../model/cluster/team-client.ts';
 import { writeCiReports } from '../../reports/write-reports.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
@@ -36,6 +36,8 @@ import { tryToWrite } from '../../session/run-and-report.ts';
 import { describeSession, openSession } from '../../session/session.ts';
 import { defaultPlannedOutageMs, resolveSetup } from '../../session/team-setup.ts';
 import { addSecurity } from '../../session/test-cluster.ts';
+import { compareRisks } from './change/compare-risks.ts';
+import { readChange } from './change/read-change.ts';
 import { listBlockers } from './checks/preflight.ts';
 import { refuseUpgrade } from './checks/rehearsal.ts';
 import { upgradeCommand } from './definition.ts';
@@ -54,10 +56,12 @@ import {
 import { readLogins } from './preflight/client-versions.ts';
 import { readUpgrade } from './read-upgrade.ts';
 import { addTopicModel, describeTopicModel, listModelGaps } from './rehearsal/topic-model.ts';
-import { prepareComparison, useLightWorkload } from './rehearsal/upgrade-experiment.ts';
+import { changeBrokerSettings, prepareComparison, useLightWorkload } from './rehearsal/upgrade-experiment.ts';
+import { writeDraft } from './runbook/write-draft.ts';
 import { copyTraits } from './traits.ts';
 import {
   addMetadataVersion,
+  type CheckedConfiguration,
   checkConfiguration,
   previewConfiguration,
   provideNewImage,
@@ -75,6 +79,7 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   const flags = findRealNodes(setup.files).brokers === 1 ? { brokers: 1, ...given } : given;
   const inputs = describeInputFiles({
     '--broker-config': flags.brokerConfig,
+    '--to-config': flags.toConfig,
     '--topics': flags.topics,
     '--client-config': flags.clientConfig,
     ...Object.fromEntries(
@@ -83,8 +88,10 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     '--config': project?.path,
   });
   const { clients, equip } = setup;
-  const files = fitReplicasOfTopics(setup.files, flags.brokers);
-  const { request, experiment, settingsAfter } = readUpgrade(flags, { files, cluster: setup.cluster });
+  const fitTopics = (all: SetupFiles): SetupFiles => fitReplicasOfTopics(all, flags.brokers);
+  const { request, experiment } = readUpgrade(flags, { ...setup, files: fitTopics(setup.files) });
+  const change = readChange(flags, setup.files, request, say);
+  const files = fitTopics(change?.before ?? setup.files);
   const { mode, from } = request;
   const requested = readClusterFlags({ ...flags, mode: [mode], kafka: from }, [mode]);
   const versionOption = flags.from === 'zk' ? '--kafka' : '--from';
@@ -100,17 +107,16 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   };
   const run = plan([prepareComparison(equip(fitWorkload(experiment)))], cluster, { say })[0]!;
   // The user's file may have defaults that the topic under test does not use, which `plan` would refuse.
-  const addFiles = (ofFiles: Settings, topics: SetupFiles['topics']): Planned => {
+  const addFiles = ({ settings: ofFiles, topics, edit }: CheckedConfiguration): Planned => {
     const settings = mergeSettings(mergeSettings(run.experiment.settings, ofFiles), cluster.settings);
-    return addTopicModel({ ...run, settings }, topics);
+    const changing = changeBrokerSettings(run.experiment, request.to, edit);
+    return addTopicModel({ ...run, experiment: changing, settings }, files.topics && topics);
   };
   const planned = [addTopicModel(run, files.topics)];
   const wanted = { what: experiment.name, out: flags.out, seed: chooseSeed(flags.seed), planned, cluster };
   const differences = listDifferences(setup.files, cluster, request.to);
-  const assessment = setup.assessment && {
-    ...setup.assessment,
-    notChecked: [...setup.assessment.notChecked, ...differences],
-  };
+  const risks = change ? compareRisks(setup, change, flags, project) : setup.assessment;
+  const assessment = risks && { ...risks, notChecked: [...risks.notChecked, ...differences] };
   if (assessment !== undefined && files.origin !== undefined) say(assessment.basis);
   if (experiment.forcesOutage) say(wrapParagraph(aboutSingleBroker));
   process.stdout.write(formatStages(request));
@@ -119,15 +125,16 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     ...files,
     assessment,
     acceptance: project?.accept.upgrade,
-    settingsAfter,
+    change,
     cluster,
     clients: readLogins(flags, cluster.settings.cluster?.security),
   };
   if (flags.dryRun) {
-    const { text: steps } = await describeSession(wanted, say, signal);
     const preview = await previewConfiguration(request, user, flags);
-    const previewed = addFiles({ broker: preview.fitted.kept }, preview.files.topics);
-    const preflight = addGaps(preview.preflight, listModelGaps(previewed, files.topics));
+    const previewed = addFiles(preview);
+    const shown = [{ ...planned[0]!, experiment: previewed.experiment }];
+    const { text: steps } = await describeSession({ ...wanted, planned: shown }, say, signal);
+    const preflight = addGaps(preview.configuration.preflight, listModelGaps(previewed, files.topics));
     process.stdout.write(
       describeUserFiles(preview.files, preview.fitted) +
         formatPreflight(request, { preflight, managedBy: findManager(files) }),
@@ -137,6 +144,7 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     process.stdout.write(
       isNoGo ? `${wrapParagraph(`No-go, because ${objections.join('; ')}. Nothing was started.`)}\n` : steps,
     );
+    writeDraft({ ...request, configuration: { ...preview.configuration, preflight } }, isNoGo, say);
     return isNoGo ? exitStatus.failed : exitStatus.passed;
   }
   const invocation = {
@@ -151,7 +159,7 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
   const driver = await session.boot(cluster);
   const newImage = await unlessAborted(provideNewImage(request, flags, driver, say), signal);
   const checked = await checkConfiguration(request, user, { ...driver, newImage }, say);
-  const fitted = addFiles(checked.settings, files.topics && checked.topics);
+  const fitted = addFiles(checked);
   const preflight = addGaps(checked.configuration.preflight, listModelGaps(fitted, files.topics));
   const checkedRequest = { ...request, configuration: { ...checked.configuration, preflight }, invocation };
   signal.throwIfAborted();

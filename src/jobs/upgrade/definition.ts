@@ -70,9 +70,13 @@ export const upgradeCommand = {
         'report No-go if a consumer group receives nothing for longer than this time while records are waiting. A value above --max-outage replaces it for the groups of --client. It also limits the built-in kafkajs group',
         duration,
       ),
+      toConfig: text(
+        '<file>',
+        'the file that replaces --broker-config together with the new version, in the same format. To change only the configuration, give --from and --to the same version',
+      ),
       setAfter: list(
         '<broker:key=value>',
-        'a broker setting that each broker gets together with the new version. Can be repeated',
+        'a broker setting that each broker gets together with the new version; the short form of --to-config. Can be repeated',
       ),
       before: text(
         '<dir>',

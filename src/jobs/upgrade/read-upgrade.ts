@@ -5,7 +5,6 @@ import { programName } from '../../base/program-name.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { migrationPhases } from '../../model/cluster/migration.ts';
 import { defaultKafkaVersion, type Mode } from '../../model/cluster/mode.ts';
-import { parseSettings, rejectReservedSettings } from '../../model/cluster/settings.ts';
 import type { Experiment } from '../../runner/experiment/experiment.ts';
 import type { StepInput } from '../../runner/method.ts';
 import { isBusy } from '../../session/installed.ts';
@@ -20,7 +19,6 @@ import { compareBeforeAfter } from './pages/before-after.ts';
 import { readFaultIn } from './rehearsal/fault-in.ts';
 import { findBridgeVersion, migrationExperiment } from './rehearsal/migration-experiment.ts';
 import {
-  addBrokerSettings,
   fitToFewBrokers,
   upgradeExperiment,
   upgradeParts,
@@ -32,8 +30,6 @@ import {
 interface Rehearsal {
   request: UpgradeRequest;
   experiment: Experiment;
-  /** What the brokers get together with the new version. */
-  settingsAfter?: Record<string, string> | undefined;
 }
 
 /** @throws UsageError for a wrong flag, or an upgrade that Kafka does not support */
@@ -78,7 +74,6 @@ export function readUpgrade(
       `--to-image needs a new version; specify it with ${isMigration ? '--then' : '--to'}, or remove the option`,
     );
   }
-  const settingsAfter = readSettingsAfter(flags.setAfter, request);
   const { maxReadOutage: maxReadOutageMs, maxGroupWait: maxGroupWaitMs } = flags;
   return {
     request: {
@@ -88,9 +83,7 @@ export function readUpgrade(
       ...(before !== undefined &&
         after !== undefined && { beforeAfter: compareBeforeAfter(before, after, request) }),
     },
-    experiment:
-      settingsAfter === undefined ? experiment : addBrokerSettings(experiment, request.to, settingsAfter),
-    settingsAfter,
+    experiment,
   };
 }
 
@@ -103,23 +96,6 @@ function seemsToUseZooKeeper({ brokerConfig, provider }: SetupFiles): boolean {
 }
 
 const needsKRaft = (version: string): boolean => Number.parseInt(version, 10) >= 4;
-
-function readSettingsAfter(
-  texts: readonly string[] = [],
-  { mode, from, to }: UpgradeRequest,
-): Record<string, string> | undefined {
-  if (texts.length === 0) return undefined;
-  const wrong = texts.find((text) => !/^broker:[^=\s]+=/.test(text));
-  if (wrong !== undefined)
-    throw new UsageError(
-      `--set-after ${wrong} is not of the form broker:key=value, such as broker:num.io.threads=16`,
-    );
-  if (mode === 'zk-to-kraft' && from === to)
-    throw new UsageError('--set-after needs a new version; add --then, or remove the option');
-  const settings = parseSettings(texts);
-  rejectReservedSettings(settings);
-  return { ...settings.broker };
-}
 
 /** What both kinds of rehearsals need, checked. */
 interface CommonOptions extends SetupFiles {
@@ -160,7 +136,7 @@ function readRollingUpgrade(
     rollbackAfter,
     topics,
     meanwhile,
-    mayKeepVersion: isBusy(flags) || flags.setAfter !== undefined,
+    mayKeepVersion: isBusy(flags) || (flags.toConfig ?? flags.setAfter) !== undefined,
   });
   return { request, experiment };
 }

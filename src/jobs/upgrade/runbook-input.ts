@@ -5,13 +5,14 @@ import { maskSetting } from '../../base/secrets/mask-settings.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { addHiddenSettings, findManager, findRealState } from '../../kafka/setup/real-state.ts';
 import type { Settings } from '../../model/cluster/settings.ts';
-import type { Properties } from './model/edit.ts';
+import type { Edit } from './model/edit.ts';
 import type { ConfigurationSummary, Finding } from './model/upgrade-json.ts';
 import { listNames, type SetupProblem, unknownValue } from './preflight/finding.ts';
 
 interface RunbookInput extends SetupFiles {
   givenSettings?: Settings | undefined;
-  settingsAfter: Properties;
+  /** What changes in the brokers' file together with the new version. */
+  settingsAfter: Edit;
 }
 
 export function describeForRunbook({
@@ -43,9 +44,10 @@ export function listReplacedBySet({ brokerConfig }: SetupFiles, { broker = {} }:
 }
 
 export function maskFinding(found: SetupProblem): Finding {
-  const { severity, problem, remedy, edit, topics, fixedVersion } = found;
+  const { severity, problem, remedy, edit, topics, fixedVersion, effect } = found;
   const step = chooseStep(found);
-  if (step === undefined) return { severity, problem, remedy, ...(fixedVersion && { fixedVersion }) };
+  if (step === undefined)
+    return { severity, problem, remedy, ...(fixedVersion && { fixedVersion }), ...(effect && { effect }) };
   const masked = Object.entries(edit ?? {}).map(([key, value]) => [
     key,
     value === null || value === unknownValue ? value : maskSetting(key, value),
@@ -64,17 +66,19 @@ function chooseStep({ severity, edit, topics, step, isManual }: SetupProblem): F
   // The user has to correct the file, and to rehearse again.
   if (severity === 'blocking') return undefined;
   if (isManual) return undefined;
-  // Removing a harmless override from many topics is not worth a step.
-  if (topics !== undefined) return severity === 'required' ? 'topics' : undefined;
-  return step ?? (edit && 'new-version');
+  // Nobody has asked for an optional edit.
+  if (severity === 'optional') return step;
+  return topics === undefined ? (step ?? (edit && 'new-version')) : 'topics';
 }
 
 /** The rest of a broken line of JAAS looks like a setting, and its key can be a password. */
 const settingName = /^listeners$|^[a-z]+(\.[\w-]+)+$/;
 
-const maskSettings = (settings: Properties): Record<string, string> =>
+const maskSettings = <Value extends string | null>(
+  settings: Readonly<Record<string, Value>>,
+): Record<string, Value> =>
   Object.fromEntries(
     Object.entries(settings)
       .filter(([key]) => settingName.test(key))
-      .map(([key, value]) => [key, maskSetting(key, value)]),
+      .map(([key, value]) => [key, (value === null ? value : maskSetting(key, value)) as Value]),
   );

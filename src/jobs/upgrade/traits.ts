@@ -7,6 +7,7 @@
 
 import type { Gap } from '../../base/gap.ts';
 import type { TestCluster } from '../../kafka/setup/broker-config.ts';
+import { readGracePeriod } from '../../kafka/setup/broker-properties.ts';
 import { listProtocols } from '../../kafka/setup/broker-security.ts';
 import type { SetupFiles } from '../../kafka/setup/read-setup.ts';
 import { findRealNodes, type RealNodes } from '../../kafka/setup/real-nodes.ts';
@@ -185,8 +186,8 @@ const traits: readonly Trait[] = [
   },
   {
     find: ({ files }) => files.brokerConfig?.cluster !== undefined && "restarts by Strimzi's operator",
-    reason:
-      'the rehearsal waits for each clean shutdown, but Kubernetes kills a broker after terminationGracePeriodSeconds (30 s by default); use "watch" on a staging cluster',
+    reason: ({ files }) =>
+      `the rehearsal waits for each clean shutdown, but Kubernetes kills a broker after terminationGracePeriodSeconds (${(files.brokerConfig?.stopTimeout ?? readGracePeriod(undefined)).ms / 1_000} s); use "watch" on a staging cluster`,
   },
   {
     find({ files }) {

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
+import type { Gap } from '../../base/gap.ts';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type { Say } from '../../base/say.ts';
 import type { DockerDriver } from '../../drivers/docker/driver.ts';
@@ -9,13 +10,11 @@ import {
   findPresentImage,
   type KafkaImage,
 } from '../../drivers/docker/images/kafka-image.ts';
-import type { Assessment } from '../../judge/formats/risks.ts';
 import type { TopicSpec } from '../../kafka/requests/topics.ts';
 import type { TestCluster } from '../../kafka/setup/broker-config.ts';
 import {
   type BrokerConfig,
   findNewDefaults,
-  hasBrokerSettings,
   listControllerSettings,
   selectUsed,
 } from '../../kafka/setup/broker-config.ts';
@@ -35,14 +34,18 @@ import type { Settings } from '../../model/cluster/settings.ts';
 import type { WantedCluster } from '../../model/cluster/wanted-cluster.ts';
 import { findEngine } from '../../session/ask-engine.ts';
 import type { Acceptance } from '../../session/project/project.ts';
+import type { ChangedRisks } from './change/compare-risks.ts';
+import { findEdit, fitEdit, listUnrehearsed } from './change/edit-of-change.ts';
+import type { ConfigurationChange } from './change/read-change.ts';
+import { applyEdit, type Edit } from './model/edit.ts';
 import type { ConfigurationSummary, Preflight, UpgradeRequest } from './model/upgrade-json.ts';
 import { describeOwnBehaviour } from './own-behaviour.ts';
-import type { Release } from './preflight/ask-kafka.ts';
+import type { Release, Releases } from './preflight/ask-kafka.ts';
 import { type ClientWithLogin, checkClientVersions } from './preflight/client-versions.ts';
 import { settleConditions } from './preflight/conditions.ts';
-import { applyFindings, writeDiff } from './preflight/edits.ts';
+import { applyFindings, isPreparation, writeDiff } from './preflight/edits.ts';
 import type { Inspection, SetupProblem, Upgrade } from './preflight/finding.ts';
-import { inspectFiles, inspectSetup } from './preflight/inspect-setup.ts';
+import { inspectSetup } from './preflight/inspect-setup.ts';
 import { omitKeys } from './preflight/parser-input.ts';
 import { checkRisks } from './preflight/risks.ts';
 import { listUnchecked } from './preflight/unchecked.ts';
@@ -52,26 +55,26 @@ import { compareTraits } from './traits.ts';
 
 const offsetReplicas = 'offsets.topic.replication.factor';
 
+/** Today's files, and what else the checks need. */
 interface UserConfiguration extends SetupFiles {
-  /** What the brokers get together with the new version. */
-  settingsAfter?: Record<string, string> | undefined;
+  /** Missing if only the version changes. */
+  change?: ConfigurationChange | undefined;
   /** The test cluster, with the settings of `--set` and the copied traits. */
   cluster?: TestCluster | undefined;
-  assessment?: Assessment | undefined;
+  assessment?: ChangedRisks | undefined;
   clients?: readonly ClientWithLogin[];
   /** The entry `accept.upgrade` of the project file. */
   acceptance?: Acceptance | undefined;
 }
 
-/** The user's files with the changes of the diff, and what the test cluster takes from them. */
-interface ChangedFiles {
+export interface CheckedConfiguration {
+  /** The user's files before the first restart, and what the test cluster takes from them. */
   files: SetupFiles;
   fitted: BrokerConfig;
-}
-
-interface CheckedConfiguration extends ChangedFiles {
   settings: Settings;
   topics: TopicSpec[];
+  /** What the test brokers change together with the new version. */
+  edit: Edit;
   configuration: ConfigurationSummary;
 }
 
@@ -98,27 +101,8 @@ export async function previewConfiguration(
   request: UpgradeRequest,
   user: UserConfiguration,
   given: { image?: string | undefined; toImage?: string | undefined },
-): Promise<ChangedFiles & { preflight: Preflight | undefined }> {
-  const images = await findPresentImages(request, given);
-  if (images) {
-    const { files, fitted, configuration } = await checkConfiguration(request, user, images, () => {});
-    return { files, fitted, preflight: configuration.preflight };
-  }
-  const subject = `whether Kafka ${request.to} accepts your settings, classes and plug-ins`;
-  const reason = 'the Kafka images are not on this machine yet';
-  const { cluster, ...original } = user;
-  const findings = inspectFiles(original, describeUpgrade(request, cluster));
-  const notChecked = [
-    ...((original.brokerConfig ?? original.topics) === undefined ? [] : [{ subject, reason }]),
-    ...compareTraits(cluster?.settings ?? {}, original, request).notChecked,
-    ...listUnknownState(original, request),
-  ];
-  const { files, fitted } = fitChangedFiles(user, findings);
-  return {
-    files,
-    fitted: fitted.brokerConfig,
-    preflight: summarize(original, request, { findings, notChecked }, cluster?.sizes.brokers),
-  };
+): Promise<CheckedConfiguration> {
+  return await checkConfiguration(request, user, await findPresentImages(request, given), () => {});
 }
 
 type Images = Pick<DockerDriver, 'docker' | 'image'> & { newImage: KafkaImage };
@@ -154,60 +138,88 @@ export async function provideNewImage(
   return image;
 }
 
+async function openReleases(
+  { from, via, to }: UpgradeRequest,
+  { topics }: SetupFiles,
+  { docker, image, newImage }: Images,
+  say: Say,
+): Promise<Releases> {
+  const openRelease = async (of: KafkaImage, kafkaVersion: string): Promise<Release> => ({
+    kafkaVersion,
+    nodes: await readDocumentedSettings(docker, of, 'nodes'),
+    topics: topics?.length ? await readDocumentedSettings(docker, of, 'topics') : new Map(),
+    runJava: (args, file) => readJavaOutput(docker, of, args, file),
+  });
+  const [before, after] = await allSettledOrThrow([openRelease(image, from), openRelease(newImage, to)]);
+  const openBridge = async (version: string): Promise<Release> =>
+    version === to ? after : openRelease(await findKafkaImage(docker, { version, say }), version);
+  return { before, after, ...(via && { bridge: await openBridge(via) }) };
+}
+
 /**
- * @returns the settings and topics of the test cluster, which already have the changes of the diff
+ * The rehearsal and the runbook get the same two files: one before the restart with the new version, and one
+ * after it. Both have the edits that a step of the runbook makes, and no others.
+ * @param images missing in a dry run on a machine that lacks them
  * @throws UsageError for values that even the old version refuses
  */
 export async function checkConfiguration(
   request: UpgradeRequest,
   user: UserConfiguration,
-  { docker, image, newImage }: Images,
+  images: Images | undefined,
   say: Say,
 ): Promise<CheckedConfiguration> {
-  const { cluster, settingsAfter = {}, ...original } = user;
-  const { from, via, to, mode } = request;
-  const openRelease = async (of: KafkaImage, kafkaVersion: string): Promise<Release> => ({
-    kafkaVersion,
-    nodes: await readDocumentedSettings(docker, of, 'nodes'),
-    topics: original.topics?.length ? await readDocumentedSettings(docker, of, 'topics') : new Map(),
-    runJava: (args, file) => readJavaOutput(docker, of, args, file),
-  });
-  const [before, after] = await allSettledOrThrow([openRelease(image, from), openRelease(newImage, to)]);
-  const unknown = Object.keys(settingsAfter).find((key) => !after.nodes.has(key));
+  const { cluster, change, ...original } = user;
+  const { to, mode } = request;
+  const releases = images && (await openReleases(request, original, images, say));
+  const unknown = Object.keys(change?.typed ?? {}).find((key) => releases && !releases.after.nodes.has(key));
   // A broker would ignore it, and the rehearsal would seem to have tested it.
   if (unknown !== undefined) throw new UsageError(`--set-after: Kafka ${to} has no setting "${unknown}"`);
   // Throws if the files cannot be those of a cluster with the old version.
-  fitSetup(original, before, { ...cluster });
+  fitSetup(original, releases?.before, { ...cluster });
 
-  const openBridge = async (version: string): Promise<Release> =>
-    version === to ? after : openRelease(await findKafkaImage(docker, { version, say }), version);
-  const releases = { before, after, ...(via && { bridge: await openBridge(via) }) };
   const upgrade = describeUpgrade(request, cluster);
-  const { findings, notChecked } = await inspectSetup(original, upgrade, releases, settingsAfter);
-  const { files, fitted, internal } = fitChangedFiles(user, findings, before);
+  const after = change === undefined ? original : { ...original, brokerConfig: change.file };
+  const inspection = await inspectSetup(original, upgrade, releases, after);
+  const { made, notChecked, ...found } = settleFindings(user, after, request, inspection);
+  const files = applyFindings(original, made.filter(isPreparation));
+  const next = applyFindings(after, made);
+  const settingsAfter = findEdit(files, next, request);
+
+  const { fitted, internal } = fitFiles(files, cluster, releases?.before);
+  const { kept, security, ...others } = fitted.brokerConfig;
+  const edit = fitEdit(settingsAfter, kept, next, {
+    cluster,
+    known: releases?.after.nodes,
+    typed: change?.typed,
+  });
   const { brokerConfig, topics = [] } = files;
   const written = brokerConfig?.settings ?? {};
   for (const { subject, reason } of listLeftOut(fitted)) say(`ignoring ${subject}, because ${reason}`);
-  const { kept, security, ...others } = fitted.brokerConfig;
-  const leftOut = { ofBrokers: others.leftOut, ofTopics: fitted.leftOutOfTopics };
   const traits = compareTraits(cluster?.settings ?? {}, original, request);
-  notChecked.push(
+  const leftOut = { ofBrokers: others.leftOut, ofTopics: fitted.leftOutOfTopics };
+  const gaps = [
+    ...(change ? [...listUnrehearsed(files, next, edit, request), ...change.notChecked] : []),
+    ...notChecked,
+    ...(releases ? [] : listMissingImages(after, request)),
     ...traits.notChecked,
-    ...listUnchecked(files, { before, after }, leftOut),
+    ...(releases ? listUnchecked(files, releases, leftOut) : []),
     ...listReplacedBySet(original, cluster?.settings),
     ...listUnknownState(original, request),
-  );
+  ];
 
   const hasPreflight =
-    (brokerConfig ?? original.assessment) !== undefined ||
+    (next.brokerConfig ?? original.assessment) !== undefined ||
     topics.length > 0 ||
-    findings.length > 0 ||
+    found.findings.length > 0 ||
     original.clients?.some(({ version }) => version);
+  const isRemoved = (key: string): boolean =>
+    Boolean(releases?.before.nodes.has(key) && !releases.after.nodes.has(key));
   return {
     files,
     fitted: fitted.brokerConfig,
     settings: spreadOverRoles({ ...kept, ...internal }, mode),
     topics: fitted.topics,
+    edit,
     configuration: {
       file: brokerConfig === undefined ? null : basename(brokerConfig.path),
       kept: Object.keys(selectUsed(written, fitted.brokerConfig)).length,
@@ -216,57 +228,75 @@ export async function checkConfiguration(
         // A cluster-wide dynamic value keeps its effect.
         omitKeys(findRealState(original).settings, (key) => brokerConfig?.dynamic?.[key] === 'cluster'),
         upgrade,
-        (key) => before.nodes.has(key) && !after.nodes.has(key),
+        isRemoved,
       ),
       ...(traits.copied.length > 0 && { copied: traits.copied }),
       // `--security` can override it.
       ...(security !== undefined && security === cluster?.settings.cluster?.security && { security }),
       ...(topics.length > 0 && { topics: { count: topics.length, leftOut: fitted.leftOutOfTopics } }),
-      newDefaults: findNewDefaults(written, before.nodes, after.nodes),
+      newDefaults: releases
+        ? findNewDefaults(applyEdit(written, settingsAfter), releases.before.nodes, releases.after.nodes)
+        : [],
       ...describeForRunbook({ ...original, givenSettings: cluster?.settings, settingsAfter }),
       ...(brokerConfig !== undefined && {
-        controllerSettings: listControllerSettings(addHiddenSettings(files)),
+        controllerSettings: listControllerSettings(addHiddenSettings(applyFindings(original, made))),
       }),
-      ...(hasPreflight && {
-        preflight: summarize(original, request, { findings, notChecked }, cluster?.sizes.brokers),
-      }),
+      ...(hasPreflight && { preflight: { ...found, notChecked: gaps } }),
     },
   };
 }
 
-/**
- * Makes the changes of the diff, and fits the result to the test cluster.
- * @returns also the broker settings that give the internal topics the replicas of the user's
- */
-function fitChangedFiles(
-  { cluster, ...original }: UserConfiguration,
-  findings: readonly SetupProblem[],
-  known?: KnownSettings,
-): { files: SetupFiles; fitted: FittedSetup; internal: Record<string, string> } {
-  const files = applyFindings(original, findings);
-  // The diff can remove the only setting of a file.
-  const hasSettings = hasBrokerSettings(files.brokerConfig?.settings ?? {}, known?.nodes);
-  const fitFiles = (ofTopics?: Record<string, string>): FittedSetup =>
-    fitSetup(hasSettings ? files : { topics: files.topics }, known, { ...cluster }, ofTopics);
-  const internal = copyInternalReplicas(files, cluster?.sizes.brokers);
-  // The user's offsets topic then has a lower minimum of its own, which no broker setting can copy.
-  if (Number(internal[offsetReplicas]) <= Number(fitFiles().brokerConfig.kept['min.insync.replicas']))
-    delete internal[offsetReplicas];
-  return { files, fitted: fitFiles(internal), internal };
+function listMissingImages({ brokerConfig, topics }: SetupFiles, { to }: UpgradeRequest): Gap[] {
+  const subject = `whether Kafka ${to} accepts your settings, classes and plug-ins`;
+  const reason = 'the Kafka images are not on this machine yet';
+  return (brokerConfig ?? topics) === undefined ? [] : [{ subject, reason }];
 }
 
-function summarize(
-  files: UserConfiguration,
+/** @returns also the broker settings that give the internal topics the replicas of the user's */
+function fitFiles(
+  files: SetupFiles,
+  cluster: TestCluster | undefined,
+  known: KnownSettings | undefined,
+): { fitted: FittedSetup; internal: Record<string, string> } {
+  const fitWith = (ofTopics?: Record<string, string>): FittedSetup =>
+    fitSetup(files, known, { ...cluster }, ofTopics);
+  const internal = copyInternalReplicas(files, cluster?.sizes.brokers);
+  // The user's offsets topic then has a lower minimum of its own, which no broker setting can copy.
+  if (Number(internal[offsetReplicas]) <= Number(fitWith().brokerConfig.kept['min.insync.replicas']))
+    delete internal[offsetReplicas];
+  return { fitted: fitWith(internal), internal };
+}
+
+/** @returns also the findings whose edits a step of the runbook makes */
+function settleFindings(
+  user: UserConfiguration,
+  after: SetupFiles,
   request: UpgradeRequest,
-  { findings, notChecked }: Inspection,
-  testBrokers: number | undefined,
-): Preflight {
-  const ofRisks = checkRisks(files.assessment, (findRealNodes(files).brokers ?? testBrokers) === 1);
-  const ofClients = checkClientVersions(files.clients ?? [], request);
-  const team = { managedBy: findManager(files), acceptance: files.acceptance };
+  ofFiles: Inspection,
+): Preflight & { made: SetupProblem[] } {
+  const ofRisks = checkRisks(user.assessment, {
+    hasSingleBroker: (findRealNodes(user).brokers ?? user.cluster?.sizes.brokers) === 1,
+    hasTopics: user.topics !== undefined,
+  });
+  const ofClients = checkClientVersions(user.clients ?? [], request);
+  const problems = [...ofClients.findings, ...ofRisks.findings, ...ofFiles.findings];
+  const team = { managedBy: findManager(user), acceptance: user.acceptance };
+  const findings = settleConditions(problems, request, team);
+  const needed = problems.filter((_, i) => findings[i]!.severity !== 'optional');
+  const hasTwoFiles = user.brokerConfig?.path !== after.brokerConfig?.path;
+  const ofToday = needed.filter((each) => hasTwoFiles && isPreparation(each));
+  const cured = [ofRisks, ofFiles].flatMap((each) => each.cured ?? []);
   return {
-    findings: settleConditions([...ofClients.findings, ...ofRisks.findings, ...findings], request, team),
-    diff: writeDiff(files, findings),
-    notChecked: [...ofClients.notChecked, ...notChecked, ...ofRisks.notChecked],
+    findings,
+    ...(cured.length > 0 && { cured }),
+    diff: [
+      ...writeDiff(user, ofToday),
+      ...writeDiff(
+        after,
+        needed.filter((each) => !ofToday.includes(each)),
+      ),
+    ],
+    notChecked: [ofClients, ofFiles, ofRisks].flatMap((each) => each.notChecked),
+    made: problems.filter((_, i) => findings[i]!.step !== undefined),
   };
 }

@@ -1,6 +1,7 @@
 import '../../with-extensions.ts';
 import { expect, test } from 'vitest';
 import { readUpgrade } from '../../../src/jobs/upgrade/read-upgrade.ts';
+import { changeBrokerSettings } from '../../../src/jobs/upgrade/rehearsal/upgrade-experiment.ts';
 import { plan } from '../../../src/runner/suite/plan.ts';
 import { readClusterFlags } from '../../../src/session/options/cluster.ts';
 import { readTeamCluster } from '../../../src/session/team-cluster.ts';
@@ -27,23 +28,33 @@ test.each([
   ]);
 });
 
-test('a file with ZooKeeper is upgraded with ZooKeeper, and keeps --set-after in the last restart', () => {
-  const flags = { from: '3.6.2', to: '3.9.2', rollbackAfter: 'brokers', setAfter: ['broker:a=1'] };
+test('a file with ZooKeeper is upgraded with ZooKeeper, and keeps the new settings in the last restart', () => {
+  const flags = { from: '3.6.2', to: '3.9.2', rollbackAfter: 'brokers' };
   const { request, experiment } = read(flags, withZooKeeper);
   expect(request.mode).toBe('zk');
-  expect(experiment.method).toMatchObject([
-    ...['3.9.2', '3.6.2', '3.9.2'].map((kafka) => ({ do: 'roll', kafka })),
-    { do: 'raise-protocol', brokerSettings: { a: '1' } },
+  const brokerSettings = { a: '1', b: null };
+  expect(changeBrokerSettings(experiment, '3.9.2', brokerSettings).method).toMatchObject([
+    { do: 'roll', kafka: '3.9.2', brokerSettings },
+    expect.not.objectContaining({ brokerSettings }),
+    { do: 'roll', kafka: '3.9.2', brokerSettings },
+    { do: 'raise-protocol', brokerSettings },
     { do: 'wait' },
   ]);
 });
 
-test('the same version is rehearsed only if something else changes', () => {
+test('the same version is rehearsed only if something else changes, and only the brokers restart', () => {
   const flags = { from: '4.3.1', to: '4.3.1' };
   expect(() => read(flags, {})).toThrow('the two versions are the same');
-  expect(read({ ...flags, setAfter: ['broker:a=1'] }, {}).experiment.method).toContainEqual(
-    expect.objectContaining({ do: 'roll', brokerSettings: { a: '1' } }),
-  );
+  expect(read({ ...flags, setAfter: ['broker:a=1'] }, {}).experiment.method).toMatchObject([
+    { do: 'roll', role: 'broker' },
+    { do: 'wait' },
+  ]);
+});
+
+test('a patch raises no feature, so no fault can strike in that phase', () => {
+  const flags = { from: '4.3.0', to: '4.3.1' };
+  expect(read(flags).experiment.method.map((step) => step.do)).toEqual(['roll', 'roll', 'wait']);
+  expect(() => read({ ...flags, faultIn: ['features=kill:broker-1'] })).toThrow('use controllers or brokers');
 });
 
 test.each([{}, { topics: [{ name: 'a', partitions: 1, replicationFactor: 2, config: {} }] }])(

@@ -25,7 +25,12 @@ const ofNodes = (least: number): Documented => ({
   'log.message.timestamp.before.max.ms': atLeast(0),
 });
 const documented: Record<string, Documented> = {
-  '3.9.2 nodes': { ...ofNodes(14), 'offsets.commit.required.acks': atLeast(-1) },
+  '3.9.2 nodes': {
+    ...ofNodes(14),
+    'offsets.commit.required.acks': atLeast(-1),
+    'log.message.timestamp.difference.max.ms': atLeast(0),
+    'metrics.jmx.whitelist': { default: null, type: 'string', validValues: '' },
+  },
   '4.3.1 nodes': ofNodes(1_048_576),
   '3.9.2 topics': { 'segment.bytes': atLeast(14) },
   '4.3.1 topics': { 'segment.bytes': atLeast(1_048_576) },
@@ -83,10 +88,17 @@ test('refuses values that no version accepts', async () => {
 });
 
 test('rehearses with the diff, and a go says so first', async () => {
-  const { settings, configuration } = await check(
+  const { settings, edit, configuration } = await check(
     'num.partitions=2\nlog.message.timestamp.difference.max.ms=5000\nmetrics.jmx.whitelist=<pattern>\nvendor.a=1',
   );
-  expect(settings.broker).toEqual({ 'num.partitions': '2', 'log.message.timestamp.before.max.ms': '5000' });
+  expect(settings.broker).toMatchObject({ 'log.message.timestamp.difference.max.ms': '5000' });
+  // As in the runbook, the edit comes with the new version.
+  expect(edit).toEqual({
+    'log.message.timestamp.difference.max.ms': null,
+    'log.message.timestamp.before.max.ms': '5000',
+    'metrics.jmx.whitelist': null,
+  });
+  expect(configuration.settings?.withNewVersion).toMatchObject(edit);
   const rehearsal = evaluateRehearsal({ ...request, configuration }, literalUpgrade(), literalTimeline());
   const markdown = renderUpgradeMarkdown(rehearsal);
   expect(markdown).toMatch(/^# Go, .+\n\n.* only with the 2 changes .+## Not checked\n\n- vendor\.a/s);
@@ -96,9 +108,11 @@ test('rehearses with the diff, and a go says so first', async () => {
   expect(renderUpgradeHtml(rehearsal)).toContain('-metrics.jmx.whitelist=&lt;pattern&gt;');
 });
 
-test('goes on if the only setting of the file was removed', async () => {
-  const { settings, configuration } = await check('offsets.commit.required.acks=-1');
-  expect(settings.broker).toEqual({});
+test('neither the rehearsal nor the runbook makes an optional edit', async () => {
+  const { settings, edit, configuration } = await check('offsets.commit.required.acks=-1');
+  expect(settings.broker).toEqual({ 'offsets.commit.required.acks': '-1' });
+  expect([edit, configuration.settings?.withNewVersion, configuration.preflight?.diff]).toEqual([{}, {}, []]);
+  expect(configuration.preflight?.findings.filter(({ step }) => step)).toEqual([]);
   expect(configuration.preflight?.findings).toMatchObject([
     { remedy: expect.stringMatching(/^upgrade to/) },
     { problem: expect.stringContaining('KAFKA-20734') },

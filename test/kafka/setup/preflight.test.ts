@@ -218,15 +218,6 @@ describe('with the jars', () => {
   const ofA = { 'a.ms=1': 'Invalid value 1 for configuration a.ms' };
   const ofBoth = { ...ofA, 'b.ms=2': 'b.ms must be odd' };
 
-  test('names a new broker setting that the values of --topics hide', async () => {
-    const topics = [
-      { name: 'a', partitions: 1, replicationFactor: 3, config: { 'min.insync.replicas': '2' } },
-    ];
-    const releases = { before: release(), after: release() };
-    const { notChecked } = await inspectSetup({ topics }, upgrade, releases, { 'min.insync.replicas': '3' });
-    expect(notChecked).toMatchObject([{ subject: 'the new min.insync.replicas in a' }]);
-  });
-
   test('names what the disks of the test cluster cannot show', () => {
     const listSubjects = (files: SetupFiles) =>
       [
@@ -251,10 +242,34 @@ describe('with the jars', () => {
     ]);
   });
 
-  test('does not blame the upgrade for what the old version refuses too', async () => {
+  test('a setting that the old version refuses is blocking too, because no test cluster would boot', async () => {
     expect(await inspect({ 'a.ms': '1', 'b.ms': '2' }, release(ofBoth), release(ofA))).toMatchObject({
-      findings: [{ remedy: 'correct b.ms accordingly' }],
-      notChecked: [{ subject: 'a.ms' }],
+      findings: [
+        { problem: expect.stringContaining('Kafka 3.9.2: Invalid') },
+        { remedy: 'correct b.ms accordingly' },
+      ],
+      notChecked: [],
+    });
+  });
+
+  test("gets the ids and the voters as they are written, which today's start script may complete", async () => {
+    const settings = {
+      ...{ 'process.roles': 'broker,controller', listeners: 'A://:9092', 'node.id': '4' },
+      'controller.quorum.voters': '1@a.invalid:9093,4@b.invalid:9093',
+    };
+    const refusing = () =>
+      release({ 'voters=2@localhost:9093\n': 'id 4 is not in controller.quorum.voters' });
+    const releases = { before: refusing(), after: refusing() };
+    const changed = withBrokers({ ...settings, 'controller.quorum.voters': '2@b.invalid:9093' });
+    const { findings } = await inspectSetup(withBrokers(settings), upgrade, releases, changed);
+    expect(findings.at(-1)).toMatchObject({
+      severity: 'blocking',
+      remedy: expect.stringContaining('voters'),
+    });
+    expect(releases.after.runJava.mock.calls.join()).toContain('node.id=4');
+    expect(await inspectSetup(changed, upgrade, releases)).toMatchObject({
+      findings: [],
+      notChecked: [{ subject: 'controller.quorum.voters' }],
     });
   });
 

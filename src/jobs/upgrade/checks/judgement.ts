@@ -29,11 +29,11 @@ import { testRecords, workingClients } from '../../../judge/verdicts/checks/user
 import { findDisturbance } from '../../../judge/verdicts/doubts.ts';
 import { expectLimits } from '../../../judge/verdicts/objectives/expectations.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
-import { findStage } from '../model/stages.ts';
 import type { FailureComparison } from '../model/upgrade-json.ts';
 import { migrateRehearsal, noEarlierCrash } from './earlier-results.ts';
 import { traceExecution } from './execution.ts';
 import { findOwnTroubles, findTroubles } from './final-state.ts';
+import { planRequest } from './match-steps.ts';
 import { checkPreflight } from './preflight.ts';
 import { checkRepetitions, setAsideDisturbedAttempts } from './repetitions.ts';
 import { listRollbacks } from './rollback-cost.ts';
@@ -117,6 +117,7 @@ function listStatements(run: CheckedRun): CheckResult[] {
 
   const isMigration = request.mode === 'zk-to-kraft';
   const hasNewVersion = request.from !== request.to;
+  const hasNewFeatures = planRequest(request).final.some((part) => part.do === 'finalize');
   const preflight = request.configuration?.preflight;
   return [
     // A go begins with its condition.
@@ -129,7 +130,7 @@ function listStatements(run: CheckedRun): CheckResult[] {
       checkSteps(execution),
       ...(isMigration ? [checkMigration(execution)] : []),
       ...(hasNewVersion ? [checkVersions(execution)] : []),
-      ...(hasNewVersion && findStage(request, 'upgrade') ? [checkFeatures(execution)] : []),
+      ...(hasNewFeatures ? [checkFeatures(execution)] : []),
     ].map(ofProgress),
     ofEffects(checkReplicas(execution)),
     ...(isMigration || run.inventory !== null ? runChecks([sameInventory], run).map(ifComplete) : []),

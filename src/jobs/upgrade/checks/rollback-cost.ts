@@ -6,6 +6,7 @@ import {
   type Unavailability,
 } from '../../../judge/verdicts/checks/unavailability.ts';
 import { isReversible, type MigrationPhase, migrationPhases } from '../../../model/cluster/migration.ts';
+import { getRelease } from '../../../model/cluster/mode.ts';
 import type { Window } from '../../../model/history/measures/windows.ts';
 import { listSteps, type PlannedStep } from '../model/plan.ts';
 import { listStages } from '../model/stages.ts';
@@ -44,8 +45,9 @@ export function listRollbacks(execution: Execution): RollbackOption[] {
       }));
     if (from === to) return [];
     const last = of === 'upgrade' ? 'finalize' : 'raise-protocol';
-    // Patch releases have no new features, and no new protocol.
-    const isLastIrreversible = steps.every((step) => step.what !== last || isIrreversible(step));
+    // The step may have found nothing to raise. Earlier rehearsals also had it after a patch.
+    const executed = steps.find(({ what }) => what === last);
+    const isLastIrreversible = executed ? isIrreversible(executed) : getRelease(from) !== getRelease(to);
     const points = [
       ...(of === 'upgrade' && mode !== 'kraft-combined' ? (['controllers'] as const) : []),
       'brokers' as const,

@@ -43,7 +43,7 @@ export function planRollingUpgrade({
   to: string;
   rollbackAfter?: RollbackPoint | undefined;
 }): UpgradePlan {
-  const upgrade = roll(mode, to);
+  const upgrade = roll(mode, from, to);
   const counts = { controllers: 1, brokers: upgrade.length };
   const attempt = rollbackAfter === undefined ? [] : upgrade.slice(0, counts[rollbackAfter]);
   return {
@@ -51,7 +51,7 @@ export function planRollingUpgrade({
     attempt,
     // The role that was upgraded last is rolled back first.
     rollback: attempt.map((part) => ({ ...part, kafka: from })).reverse(),
-    final: upgradeCompletely(mode, to),
+    final: [...upgrade, ...completeUpgrade(mode, from, to)],
   };
 }
 
@@ -110,17 +110,19 @@ function joinStages(stages: readonly UpgradePlan[]): UpgradePlan {
   };
 }
 
-const upgradeCompletely = (mode: Mode, kafka: string): ForwardPart[] => [
-  ...roll(mode, kafka),
-  mode === 'zk' ? { do: 'raise-protocol', protocol: getRelease(kafka) } : { do: 'finalize' },
-];
+/** Within a release, there is neither a new protocol nor a new feature, so old ones stay as they are. */
+function completeUpgrade(mode: Mode, from: string | undefined, to: string): ForwardPart[] {
+  if (from !== undefined && getRelease(from) === getRelease(to)) return [];
+  return [mode === 'zk' ? { do: 'raise-protocol', protocol: getRelease(to) } : { do: 'finalize' }];
+}
 
 /**
  * Controllers first, then brokers, as Kafka's documentation does it; other orders work too. Only the mode
- * `kraft` has separate controllers.
+ * `kraft` has separate controllers, and they need no restart for new broker settings.
  */
-function roll(mode: Mode, kafka: string) {
-  const roles = mode === 'kraft' ? (['controller', 'broker'] as const) : (['broker'] as const);
+function roll(mode: Mode, from: string | undefined, kafka: string) {
+  const roles =
+    mode === 'kraft' && from !== kafka ? (['controller', 'broker'] as const) : (['broker'] as const);
   return roles.map((role) => ({ do: 'roll' as const, role, kafka }));
 }
 

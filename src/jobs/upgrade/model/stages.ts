@@ -1,9 +1,18 @@
 /** The stages on the way from one version to another. In production, each is a change of its own. */
-import type { Mode } from '../../../model/cluster/mode.ts';
+import { compareVersions, getRelease, type Mode } from '../../../model/cluster/mode.ts';
+import type { Edit } from './edit.ts';
 import type { PlannedStep } from './plan.ts';
 
 /** With ZooKeeper, this setting has the role that the feature `metadata.version` has in KRaft. */
 export const protocolKey = 'inter.broker.protocol.version';
+
+/** @returns the release whose protocol a broker of this version uses; undefined for a placeholder */
+export const findProtocol = (settings: Edit, version: string): string | undefined =>
+  /^\d+\.\d+/.exec(settings[protocolKey] || getRelease(version))?.[0];
+
+/** Both are results of `findProtocol`, or releases. */
+export const isNewerProtocol = (first: string | undefined, second: string | undefined): boolean =>
+  first !== undefined && second !== undefined && compareVersions(first, second) > 0;
 
 export interface Route {
   mode: Mode;

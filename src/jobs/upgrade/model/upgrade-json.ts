@@ -12,6 +12,8 @@ export const severities = ['blocking', 'required', 'optional'] as const;
 
 const maskedSettings = z.record(z.string(), z.string());
 
+const maskedEdit = z.record(z.string(), z.string().nullable());
+
 const finding = z.object({
   severity: z.enum(severities),
   problem: z.string(),
@@ -20,8 +22,12 @@ const finding = z.object({
     .enum(['preparation', 'controllers', 'kraft-brokers', 'topics', 'new-version', 'features'])
     .optional()
     .describe('When the runbook makes the change; missing if the user has to make it first'),
-  edit: z.record(z.string(), z.string().nullable()).optional().describe('New values; null removes a setting'),
+  edit: maskedEdit.optional().describe('New values; null removes a setting'),
   topics: texts.optional().describe('The topics to which the edit applies, instead of the brokers'),
+  effect: z
+    .enum(['added', 'kept', 'cured'])
+    .optional()
+    .describe('What the new configuration does to this risk; a cured one still affects the restarts'),
   fixedVersion: z.string().optional().describe('The version of Kafka without these known bugs'),
   acceptableAs: texts.optional().describe('The names with which the project file can accept it'),
   acceptedBecause: z.string().optional().describe('Why the project file accepts it'),
@@ -30,6 +36,7 @@ export type Finding = z.output<typeof finding>;
 
 const preflight = z.object({
   findings: z.array(finding),
+  cured: texts.optional().describe('The problems that the new configuration removes, as phrases'),
   diff: texts.describe("The changes to the user's settings, as the lines of a diff"),
   notChecked: z.array(gapSchema),
 });
@@ -59,9 +66,9 @@ const configuration = z.object({
     .optional()
     .describe('Required changes, as phrases; newer results list them as findings'),
   settings: z
-    .object({ brokers: maskedSettings, controllers: maskedSettings, withNewVersion: maskedSettings })
+    .object({ brokers: maskedSettings, controllers: maskedSettings, withNewVersion: maskedEdit })
     .optional()
-    .describe('The settings of the file, of --set and of --set-after, without secrets'),
+    .describe('The settings of the file and of --set, and their changes (null removes one), without secrets'),
   managedBy: z.string().optional().describe('The operator or provider that restarts the nodes'),
   controllerSettings: texts.optional().describe('Settings of the file that separate controllers need too'),
   preflight: preflight.optional().describe("What was found in the user's files before the cluster booted"),

@@ -32,7 +32,7 @@ import { describeRehearsal, type Rehearsal } from '../checks/rehearsal.ts';
 import { listStages, type Stage } from '../model/stages.ts';
 import { writeUpgradeRequest } from '../model/upgrade-file.ts';
 import type { ConfigurationSummary, UpgradeRequest } from '../model/upgrade-json.ts';
-import { renderRunbookHtml, renderRunbookMarkdown, writeRunbook } from '../runbook/runbook.ts';
+import { writeRunbook, writeRunbookFiles } from '../runbook/runbook.ts';
 import { writeAbout, writeConfiguration } from './about.ts';
 import { writeFailureComparison } from './before-after.ts';
 import { summarizeBehaviour, writeBehaviour } from './behaviour.ts';
@@ -131,9 +131,7 @@ export function writeUpgradeDocuments(folder: string, rehearsal: Rehearsal): voi
   writeUpgradeRequest(folder, rehearsal.request);
   writeWholeFile(join(folder, 'upgrade.md'), renderUpgradeMarkdown(rehearsal));
   writeWholeFile(join(folder, 'upgrade.html'), renderUpgradeHtml(rehearsal));
-  const runbook = writeRunbook(rehearsal);
-  writeWholeFile(join(folder, 'runbook.md'), renderRunbookMarkdown(runbook));
-  writeWholeFile(join(folder, 'runbook.html'), renderRunbookHtml(runbook));
+  writeRunbookFiles(folder, writeRunbook(rehearsal));
 }
 
 export function formatVerdict(rehearsal: Rehearsal): string {

@@ -142,10 +142,14 @@ export function writeEdits(request: UpgradeRequest, maxDiffLines = Infinity): Co
   const hidden = diff.length - maxDiffLines;
   return [
     section('Optional changes, which do not affect the verdict', list(optional)),
+    section(
+      'What your new configuration fixes',
+      list((request.configuration?.preflight?.cured ?? []).map(endSentence)),
+    ),
     diff.length > 0 &&
       section(
         'Edits to your files',
-        `The rehearsal uses your files with these edits, including the optional ones. Not every change is an edit of these files, so follow the list "${changesTitle}".`,
+        `The rehearsal uses your files with these edits. Not every change is an edit of these files, so follow the list "${changesTitle}".`,
         command(hidden > 1 ? [...diff.slice(0, maxDiffLines), `and ${hidden} more lines`] : diff, 'diff'),
       ),
   ];
@@ -160,10 +164,20 @@ export const listSkippedChanges = (request: UpgradeRequest): string[] =>
 const selectFindings = (request: UpgradeRequest, wanted: Finding['severity']): Finding[] =>
   listFindings(request).filter(({ severity }) => severity === wanted);
 
+const effectWords: Record<NonNullable<Finding['effect']>, string> = {
+  added: 'your new configuration causes this',
+  kept: 'this is already so today',
+  cured: 'your new configuration fixes this, but only after the restarts',
+};
+
 /** @param step its number in the runbook, or 0 */
-const describeFinding = ({ problem, remedy, acceptableAs, acceptedBecause }: Finding, step = 0): string =>
+const describeFinding = (
+  { problem, effect, remedy, acceptableAs, acceptedBecause }: Finding,
+  step = 0,
+): string =>
   [
     problem,
+    effect && effectWords[effect],
     step === 0 ? remedy : `${remedy} (step ${step} of the runbook)`,
     acceptableAs &&
       `to go ahead anyway, add "findings: [${acceptableAs.join(', ')}]" and "why" under accept.upgrade in the project file`,

@@ -25,10 +25,11 @@ export function settleConditions(
     const finding = findings[index]!;
     if (finding.severity !== 'required' || findStepOfFinding({ ...request, configuration }, finding))
       return finding;
-    const { problem, remedy } = finding;
+    const { problem, remedy, effect } = finding;
+    const stated = { problem, remedy, ...(effect && { effect }) };
     const open = names.filter((name) => !acceptance?.findings?.includes(name));
     if (acceptance !== undefined && open.length === 0)
-      return { severity: 'optional', problem, remedy, acceptedBecause: acceptance.why };
-    return { severity: 'blocking', problem, remedy, acceptableAs: open };
+      return { severity: 'optional', ...stated, acceptedBecause: acceptance.why };
+    return { severity: 'blocking', ...stated, acceptableAs: open };
   });
 }

@@ -16,9 +16,11 @@ export interface Documentation {
   to: string;
 }
 
+/** @param running the settings with which the old version runs */
 export function findDocumentedChanges(
   settings: Properties,
   { before, after, to }: Documentation,
+  running: Properties = settings,
 ): SetupProblem[] {
   return Object.entries(settings).flatMap(([key, value]): SetupProblem | [] => {
     const [old, current] = [before.get(key), after.get(key)];
@@ -33,7 +35,7 @@ export function findDocumentedChanges(
       return current.isDeprecated ? { severity: 'optional', problem, remedy } : [];
     }
     // The brokers run with the old version, so they cannot really have a value that it rejects.
-    if (isUnresolved(value) || (old && findBrokenRule(value, old))) return [];
+    if (isUnresolved(value) || (running[key] === value && old && findBrokenRule(value, old))) return [];
     // A value such as -1 has a special meaning, to which the default is closer than the limit.
     const limit = Number(value) > 0 ? findExceededLimit(value, current.validValues) : undefined;
     return {

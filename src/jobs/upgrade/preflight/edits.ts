@@ -7,6 +7,10 @@ import type { BrokerConfigFile, SetupFiles } from '../../../kafka/setup/read-set
 import { applyEdit, type Edit, type Properties } from '../model/edit.ts';
 import { formatSetting, type SetupProblem } from './finding.ts';
 
+/** Whether its edit is made before the brokers restart with the new version. */
+export const isPreparation = ({ step, topics }: SetupProblem): boolean =>
+  step === 'preparation' || topics !== undefined;
+
 /** @param topic undefined for the brokers */
 function mergeEdits(findings: readonly SetupProblem[], topic?: string): Edit {
   const own = findings.filter(({ topics }) => (topic === undefined ? !topics : topics?.has(topic)));
@@ -20,6 +24,7 @@ export function applyFindings(files: SetupFiles, findings: readonly SetupProblem
     config: applyEdit(topic.config, mergeEdits(findings, topic.name)),
   });
   return {
+    ...files,
     brokerConfig: file && { ...file, settings: applyEdit(file.settings, mergeEdits(findings)) },
     topics: topics?.map(editTopic),
     internalTopics: internalTopics.map(editTopic),

@@ -45,6 +45,7 @@ export type SetupProblem = Weight & {
   topics?: ReadonlySet<string>;
   /** When the runbook makes the change. Without one, an edit is made together with the new version. */
   step?: Finding['step'];
+  effect?: Finding['effect'];
   /** The remedy is to use this version of Kafka. */
   fixedVersion?: string;
   /** No step of the runbook can make the edit. */
@@ -53,6 +54,8 @@ export type SetupProblem = Weight & {
 
 export interface Inspection {
   findings: SetupProblem[];
+  /** The problems of today that the new configuration does not have. */
+  cured?: string[];
   notChecked: Gap[];
 }
 

@@ -1,20 +1,19 @@
 /** Checks the user's files against an upgrade, before any cluster boots. */
 
-import type { Gap } from '../../../base/gap.ts';
 import { allSettledOrThrow } from '../../../base/promises.ts';
-import { findRefusedValues } from '../../../kafka/setup/broker-config.ts';
 import { findMode, type SetupFiles } from '../../../kafka/setup/read-setup.ts';
 import { findRealState } from '../../../kafka/setup/real-state.ts';
 import { zooKeeperKeys } from '../../../model/cluster/migration.ts';
-import type { Properties } from '../model/edit.ts';
+import { findEdit } from '../change/edit-of-change.ts';
 import type { Releases } from './ask-kafka.ts';
 import { checkClasses } from './classes.ts';
 import { checkControllerLogin } from './controller-login.ts';
 import { checkControllerQuorum } from './controller-quorum.ts';
 import { checkControllerSettings } from './controller-settings.ts';
+import { checkDifference } from './difference.ts';
 import { findDocumentedChanges, findMissingClaims } from './documented-changes.ts';
-import { applyFindings } from './edits.ts';
-import { type Inspection, inspectTopics, listNames, type SetupProblem, type Upgrade } from './finding.ts';
+import { applyFindings, isPreparation } from './edits.ts';
+import { type Inspection, inspectTopics, type SetupProblem, type Upgrade } from './finding.ts';
 import { checkMigrationLimits } from './migration-limits.ts';
 import { checkOperatorVersion } from './operator-version.ts';
 import { askParser } from './parser.ts';
@@ -23,24 +22,31 @@ import { checkPatches } from './patches.ts';
 import { checkPresentState } from './present-state.ts';
 import { checkProtocolVersion } from './protocol-version.ts';
 import { checkReplicas } from './replicas.ts';
+import { checkStopTimeout } from './stop-timeout.ts';
 import { checkUpgradeNotes } from './upgrade-notes.ts';
 
-/** The checks that need no Kafka image. */
-export function inspectFiles(files: SetupFiles, upgrade: Upgrade): SetupProblem[] {
+/**
+ * The checks that need no Kafka image. The present state and the migration are checked with today's files.
+ * @param after the files with which the new version runs
+ */
+export function inspectFiles(files: SetupFiles, upgrade: Upgrade, after: SetupFiles = files): SetupProblem[] {
   const { settings } = findRealState(files);
-  const ofNotes = checkUpgradeNotes(files, upgrade).map((finding) => adaptToDynamic(finding, files));
+  const ofNotes = checkUpgradeNotes(after, upgrade).map((finding) => adaptToDynamic(finding, files));
+  const isMigration = upgrade.mode === 'zk-to-kraft';
   return [
-    ...checkProtocolVersion(files, upgrade),
-    ...(upgrade.mode === 'zk-to-kraft' ? checkMigrationLimits(files, upgrade) : []),
+    ...checkDifference(files, after, upgrade),
+    ...checkProtocolVersion(files, upgrade, findEdit(files, after, upgrade)),
+    ...(isMigration ? checkMigrationLimits(files, upgrade) : []),
     // The controllers need the new names of renamed settings.
-    ...checkControllerSettings(applyFindings(files, ofNotes), upgrade),
+    ...checkControllerSettings(applyFindings(isMigration ? files : after, ofNotes), upgrade),
     ...checkControllerQuorum(files, upgrade),
     ...checkControllerLogin(settings, upgrade),
+    ...checkStopTimeout(files, after),
     ...checkPresentState(files, upgrade),
     ...checkOperatorVersion(files, upgrade).findings,
     ...checkReplicas(files, upgrade),
     ...ofNotes,
-    ...checkPatches(settings, upgrade, files.topics),
+    ...checkPatches(findRealState(after).settings, upgrade, after.topics),
   ];
 }
 
@@ -55,65 +61,62 @@ function adaptToDynamic(finding: SetupProblem, { brokerConfig }: SetupFiles): Se
 
 /**
  * Each check gets the files with the edits of the earlier checks, so no problem is reported twice.
- * @param settingsAfter what the brokers get together with the new version
+ * @param releases missing in a dry run without the images
  */
 export async function inspectSetup(
   files: SetupFiles,
   upgrade: Upgrade,
-  releases: Releases,
-  settingsAfter: Properties = {},
+  releases: Releases | undefined,
+  after: SetupFiles = files,
 ): Promise<Inspection> {
-  const findings = inspectFiles(files, upgrade);
-  findings.push(...compareDocumentation(applyFindings(files, findings), upgrade, releases, settingsAfter));
-  const refused = findRefusedValues(settingsAfter, releases.after.nodes);
-  for (const value of refused) {
-    const problem = `no broker starts with Kafka ${upgrade.to}: ${value}`;
-    findings.push({ severity: 'blocking', problem, remedy: 'correct --set-after' });
-  }
-  const hidden = findHiddenChanges(files, settingsAfter);
-  const file = applyFindings(files, findings).brokerConfig;
-  if (file === undefined) return { findings, notChecked: hidden };
+  const inspect = (next: SetupFiles): SetupProblem[] => {
+    const found = inspectFiles(files, upgrade, next);
+    if (releases === undefined) return found;
+    return [...found, ...compareDocumentation(files, applyFindings(next, found), upgrade, releases)];
+  };
+  const findings = inspect(after);
+  const cured = after === files ? [] : listCured(inspect(files), findings);
+  const needed = findings.filter(({ severity }) => severity !== 'optional');
+  const today = applyFindings(files, needed.filter(isPreparation)).brokerConfig;
+  const next = applyFindings(after, needed).brokerConfig;
+  if (next === undefined || releases === undefined) return { findings, cured, notChecked: [] };
   const answers = await allSettledOrThrow([
-    checkClasses(file.settings, releases, upgrade.mode === 'zk-to-kraft'),
-    askParser(file, upgrade, releases, refused.length === 0 ? settingsAfter : {}),
+    checkClasses(next.settings, releases, upgrade.mode === 'zk-to-kraft'),
+    askParser({ today, next }, upgrade, releases),
   ]);
-  const notChecked = [...hidden, ...answers.flatMap((answer) => answer.notChecked)];
-  if (findMode(file) === 'zk' && upgrade.mode.startsWith('kraft')) {
+  const notChecked = answers.flatMap((answer) => answer.notChecked);
+  if (findMode(today ?? next) === 'zk' && upgrade.mode.startsWith('kraft')) {
     const reason = 'your brokers use ZooKeeper, but the test cluster uses KRaft';
     notChecked.unshift({ subject: 'the upgrade in ZooKeeper mode', reason });
   }
-  return {
-    findings: [...findings, ...answers.flatMap((answer) => answer.findings)],
-    notChecked,
-  };
+  return { findings: [...findings, ...answers.flatMap((answer) => answer.findings)], cured, notChecked };
 }
 
-/** `kafka-topics.sh` also prints inherited values, and the test cluster sets them on the topic itself. */
-function findHiddenChanges({ topics = [] }: SetupFiles, settingsAfter: Properties): Gap[] {
-  return Object.keys(settingsAfter).flatMap((key) => {
-    const ofTopic = key === 'message.max.bytes' ? 'max.message.bytes' : key.replace(/^log\./, '');
-    const names = topics.flatMap(({ name, config }) => (ofTopic in config ? name : []));
-    const reason = 'the test topics keep the value from --topics, but yours may inherit the new one';
-    return names.length === 0 ? [] : { subject: `the new ${key} in ${listNames(names)}`, reason };
-  });
+/** @returns the problems that the upgrade would have only with today's files */
+function listCured(withoutChange: readonly SetupProblem[], withChange: readonly SetupProblem[]): string[] {
+  const identify = ({ names, edit = {} }: SetupProblem): readonly string[] => names ?? Object.keys(edit);
+  const remaining = new Set(withChange.flatMap(identify));
+  return withoutChange
+    .filter((each) => identify(each).length > 0 && !identify(each).some((name) => remaining.has(name)))
+    .map(({ problem }) => problem);
 }
 
 function compareDocumentation(
+  running: SetupFiles,
   files: SetupFiles,
   { to, mode }: Upgrade,
   { before, after }: Releases,
-  settingsAfter: Properties,
 ): SetupProblem[] {
   const ofNodes = { before: before.nodes, after: after.nodes, to };
   const ofTopics = { before: before.topics, after: after.topics, to };
   const file = files.brokerConfig;
   const hasZooKeeper = mode === 'zk-to-kraft' || (file !== undefined && findMode(file) === 'zk');
   const isReplacedByThen = (key: string): boolean =>
-    key in settingsAfter || (hasZooKeeper && (key === 'node.id' || zooKeeperKeys.test(key)));
+    hasZooKeeper && (key === 'node.id' || zooKeeperKeys.test(key));
   const settings = omitKeys(file?.settings ?? {}, isReplacedByThen);
   return [
-    ...findDocumentedChanges(settings, ofNodes),
-    ...findMissingClaims({ ...settings, ...settingsAfter }, ofNodes),
+    ...findDocumentedChanges(settings, ofNodes, running.brokerConfig?.settings ?? {}),
+    ...findMissingClaims(settings, ofNodes),
     ...inspectTopics(files, (config) => findDocumentedChanges(config, ofTopics)),
   ];
 }

@@ -1,6 +1,7 @@
-/** Gives the brokers' configuration to Kafka's parser, as it will be after each restart. */
+/** Gives the brokers' configuration to Kafka's parser, as it is today and after each restart. */
 
 import { maskSetting } from '../../../base/secrets/mask-settings.ts';
+import { isSiteSpecific } from '../../../kafka/setup/broker-properties.ts';
 import type { BrokerConfigFile } from '../../../kafka/setup/read-setup.ts';
 import type { Coordination } from '../../../model/cluster/migration.ts';
 import type { Properties } from '../model/edit.ts';
@@ -14,48 +15,58 @@ interface Stage {
   name: string;
   release: Release;
   coordinatedBy: Coordination;
-  written: Properties;
+  file: BrokerConfigFile;
+  /** The brokers run like this now. */
+  isToday?: boolean;
 }
 
-/** The parser stops at its first objection, and each objection costs two more JVMs. */
+interface BrokerFiles {
+  today: BrokerConfigFile | undefined;
+  /** For the new version. */
+  next: BrokerConfigFile;
+}
+
+/** The parser stops at its first objection, and each objection costs another JVM. */
 const maxRefusals = 5;
 
-/** @param settingsAfter what the brokers get together with the new version */
 export async function askParser(
-  file: BrokerConfigFile,
+  files: BrokerFiles,
   upgrade: Upgrade,
   releases: Releases,
-  settingsAfter: Properties,
 ): Promise<Inspection> {
-  const [today, ...stages] = listStages(file.settings, upgrade, releases, settingsAfter);
+  const stages = listStages(files, upgrade, releases);
   const { findings, notChecked }: Inspection = { findings: [], notChecked: [] };
-  const parsable = selectParsable(file.settings, releases);
-  const unresolved = listenerKeys.find((key) => key in file.settings && !(key in parsable));
+  const findUnresolved = ({ settings }: BrokerConfigFile): string | undefined =>
+    listenerKeys.find((key) => key in settings && !(key in selectParsable(settings, releases)));
+  const unresolved = stages.map(({ file }) => findUnresolved(file)).find(Boolean);
   if (unresolved) notChecked.push({ subject: 'your listeners', reason: `${unresolved} has a placeholder` });
-  // Strimzi's operator writes the real listeners.
-  const omitted = new Set(unresolved || file.cluster || !parsable.listeners ? listenerKeys : []);
-  const select = ({ written }: Stage): Properties =>
-    omitKeys(selectParsable(written, releases), (key) => omitted.has(key));
-  const parse = (stage: Stage): Promise<string | undefined> =>
-    findRefusal(stage.release, completeConfiguration(select(stage), stage.coordinatedBy));
+  const omitted = new Set<string>();
+  const select = (file: BrokerConfigFile): Properties => {
+    // Strimzi's operator writes the real listeners.
+    const hasListeners = file.settings.listeners && !file.cluster && !findUnresolved(file);
+    const isOmitted = (key: string): boolean =>
+      omitted.has(key) || (!hasListeners && listenerKeys.includes(key));
+    return omitKeys(selectParsable(file.settings, releases), isOmitted);
+  };
 
   while (stages[0] !== undefined && findings.length + notChecked.length < maxRefusals) {
-    const stage = stages[0];
-    const refusal = await parse(stage);
+    const { name, release, coordinatedBy, file, isToday } = stages[0];
+    const given = select(file);
+    const refusal = await findRefusal(release, completeConfiguration(given, coordinatedBy));
     if (refusal === undefined) {
       stages.shift();
       continue;
     }
-    // The brokers run today, so a refusal of today's configuration only shows that the file is incomplete.
-    const ofToday = await parse(today);
-    const given = select(stage);
-    const message = maskValues(ofToday ?? refusal, given);
-    const named = findNamedKeys(message, stage.written);
+    const message = maskValues(refusal, given);
+    const named = findNamedKeys(message, file.settings);
     const suspects = named.filter((key) => key in given);
     const isOfListeners = named.some((key) => listenerKeys.includes(key)) || /listener/i.test(message);
     const subject = listNames(named) || (isOfListeners ? 'your listeners' : 'your broker configuration');
-    if (ofToday === undefined && suspects.length === named.length) {
-      const problem = `no broker starts ${stage.name}: ${message}`;
+    // The brokers run today, so their start script may add ids, addresses and logins. The test cluster gets
+    // all other settings as they are written, and would not boot.
+    const mayBeIncomplete = isToday && (named.length === 0 || isOfListeners || named.some(isSiteSpecific));
+    if (!mayBeIncomplete && suspects.length === named.length) {
+      const problem = `no broker starts ${name}: ${message}`;
       findings.push({ severity: 'blocking', problem, ...suggestRemedy(message, named, subject) });
     } else {
       const reason = `the file seems to be incomplete, or to get values from elsewhere (${message})`;
@@ -80,30 +91,39 @@ function suggestRemedy(
   return { remedy: 'correct the value, or remove it to use the default', edit: { [keys[0]!]: null } };
 }
 
-/** The first stage is the present one. */
 function listStages(
-  written: Properties,
+  { today, next }: BrokerFiles,
   upgrade: Upgrade,
   { before, bridge = before, after }: Releases,
-  settingsAfter: Properties,
-): [Stage, ...Stage[]] {
+): Stage[] {
   const { from, via = from, to, mode } = upgrade;
-  const today: Stage = { release: before, written, name: 'with ZooKeeper', coordinatedBy: 'zookeeper' };
-  const migrating = { release: bridge, written: withBridgeProtocol(written, upgrade) };
-  const inKRaft: Stage = { ...migrating, name: 'in KRaft mode', coordinatedBy: 'quorum' };
-  const upgraded: Stage = {
-    name: `with Kafka ${to}`,
+  const name = `with Kafka ${to}`;
+  const last: Stage = {
+    name,
     release: after,
     coordinatedBy: mode === 'zk' ? 'zookeeper' : 'quorum',
-    written: { ...written, ...settingsAfter },
+    file: next,
   };
-  if (mode !== 'zk-to-kraft') return [mode === 'zk' ? today : inKRaft, upgraded];
+  if (today === undefined) return [last];
+  const coordinatedBy = mode.startsWith('zk') ? 'zookeeper' : 'quorum';
+  const first: Stage = {
+    name: `with Kafka ${from}`,
+    release: before,
+    coordinatedBy,
+    file: today,
+    isToday: true,
+  };
+  if (mode !== 'zk-to-kraft') return [first, last];
+  const migrating = {
+    release: bridge,
+    file: { ...today, settings: withBridgeProtocol(today.settings, upgrade) },
+  };
   return [
-    today,
-    ...(via === from ? [] : [{ ...today, release: bridge, name: `with Kafka ${via}` }]),
+    first,
+    ...(via === from ? [] : [{ ...first, name: `with Kafka ${via}`, release: bridge, isToday: false }]),
     { ...migrating, name: 'in migration mode', coordinatedBy: 'both' },
-    inKRaft,
-    ...(from === to ? [] : [upgraded]),
+    { ...migrating, name: 'in KRaft mode', coordinatedBy: 'quorum' },
+    ...(from === to && next.path === today.path ? [] : [last]),
   ];
 }
 

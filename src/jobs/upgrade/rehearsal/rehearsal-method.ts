@@ -51,7 +51,8 @@ function toStep(part: Part, { meanwhile = {}, skippedNodes = {} }: Beside): Step
   } as StepInput;
 }
 
-function nameOf(part: Part): string {
+/** The name with which `--fault-in` refers to a part. */
+export function nameOf(part: Part): string {
   if (part.do === 'roll') return `${part.role}s`;
   if (part.do === 'finalize') return 'features';
   if (part.do === 'raise-protocol') return 'protocol';

@@ -10,9 +10,10 @@ import {
 import { lightWorkload } from '../../../runner/experiment/workload.ts';
 import type { Step, StepInput } from '../../../runner/method.ts';
 import { findBusy } from '../../../runner/participants/index.ts';
+import type { Edit } from '../model/edit.ts';
 import { planRollingUpgrade, type RollbackPoint, rollbackPoints } from '../model/plan.ts';
 import { protocolKey } from '../model/stages.ts';
-import { createMethod } from './rehearsal-method.ts';
+import { createMethod, nameOf } from './rehearsal-method.ts';
 
 export const upgradeParts = [...rollbackPoints, 'features'] as const;
 export const zooKeeperUpgradeParts = ['brokers', 'protocol'] as const;
@@ -44,9 +45,11 @@ export function upgradeExperiment(request: UpgradeOptions): Experiment {
 export function rollingUpgrade(request: UpgradeOptions): ExperimentInput {
   const { from, to, mode, topics, meanwhile = {}, maxOutageMs } = request;
   const inName = (version: string) => version.replaceAll('.', '-');
+  const raised = mode === 'zk' ? 'protocol version' : 'feature levels';
+  const completion = getRelease(from) === getRelease(to) ? '' : `, then upgrades the ${raised}`;
   return {
     name: `upgrade-${inName(from)}-to-${inName(to)}`,
-    shows: `Upgrades each node to Kafka ${to}, one at a time and under load, then upgrades the ${mode === 'zk' ? 'protocol version' : 'feature levels'}.`,
+    shows: `Upgrades each node to Kafka ${to}, one at a time and under load${completion}.`,
     modes: [mode],
     kafka: from,
     suites: [],
@@ -133,12 +136,13 @@ export function seedTopics(experiment: Experiment, topics: TopicSpec[]): Experim
   return { ...experiment, method };
 }
 
-/** Gives the brokers further settings when they get this version. */
-export function addBrokerSettings(
+/** Changes the settings of the brokers when they get this version. */
+export function changeBrokerSettings(
   experiment: Experiment,
   version: string,
-  brokerSettings: Record<string, string>,
+  brokerSettings: Edit = {},
 ): Experiment {
+  if (Object.keys(brokerSettings).length === 0) return experiment;
   const method = experiment.method.map((step) =>
     (step.do === 'roll' && step.role === 'broker' && step.kafka === version) ||
     (step.do === 'raise-protocol' && step.protocol === getRelease(version))
@@ -209,14 +213,8 @@ export function upgradeExpectations(
   ];
 }
 
-function refuseUnsupported({
-  from,
-  to,
-  mode,
-  rollbackAfter,
-  meanwhile,
-  mayKeepVersion,
-}: UpgradeOptions): void {
+function refuseUnsupported(request: UpgradeOptions): void {
+  const { from, to, mode, rollbackAfter, meanwhile = {}, mayKeepVersion } = request;
   const reason = explainUnsupported(mode, from) ?? explainUnsupported(mode, to);
   if (reason !== undefined) throw new UsageError(reason);
   if (from === to && (!mayKeepVersion || rollbackAfter !== undefined))
@@ -225,12 +223,19 @@ function refuseUnsupported({
     );
   if (compareVersions(from, to) > 0)
     throw new UsageError(`--from ${from} is newer than --to ${to}: Kafka does not support downgrades`);
-  if (mode === 'kraft') return;
-  const why =
-    mode === 'zk'
-      ? 'with ZooKeeper, one of the brokers is the controller'
-      : 'in kraft-combined mode, every node is both a controller and a broker';
-  const hint = `${why}; use "brokers" instead`;
-  if (meanwhile?.controllers !== undefined) throw new UsageError(`--fault-in controllers: ${hint}`);
-  if (rollbackAfter === 'controllers') throw new UsageError(`--rollback-after controllers: ${hint}`);
+  if (mode !== 'kraft') {
+    const why =
+      mode === 'zk'
+        ? 'with ZooKeeper, one of the brokers is the controller'
+        : 'in kraft-combined mode, every node is both a controller and a broker';
+    const hint = `${why}; use "brokers" instead`;
+    if (meanwhile.controllers !== undefined) throw new UsageError(`--fault-in controllers: ${hint}`);
+    if (rollbackAfter === 'controllers') throw new UsageError(`--rollback-after controllers: ${hint}`);
+  }
+  const phases = planRollingUpgrade(request).final.map(nameOf);
+  const missing = Object.keys(meanwhile).find((phase) => !phases.includes(phase));
+  if (missing !== undefined)
+    throw new UsageError(
+      `--fault-in ${missing}: the way from Kafka ${from} to ${to} has no such phase; use ${phases.join(' or ')} instead`,
+    );
 }

@@ -77,12 +77,21 @@ export function compareInventories(
   hasService = false,
 ): string[] {
   const differences = listDifferences(before, after).filter(
-    (each) => !hasService || !isServiceProgress(each),
+    (each) => !isDescribedDifferently(each) && !(hasService && isServiceProgress(each)),
   );
   return [
     ...differences.map(({ text }) => text),
     ...comparePermissions(before.permissions, after.permissions),
   ];
+}
+
+const removedInKafka4 = /^message\.(format\.version|downconversion\.enable|timestamp\.difference\.max\.ms)$/;
+
+/** Kafka 4.3 drops the overrides that Kafka 4 has removed, and 4.2 drops duplicates from lists (KIP-1161). */
+function isDescribedDifferently({ kind, property = '', change, was, is }: Difference): boolean {
+  if (kind !== 'topic') return false;
+  if (change === 'missing') return removedInKafka4.test(property);
+  return property === 'cleanup.policy' && [...new Set(`${was}`.split(/\s*,\s*/))].join() === is;
 }
 
 /**

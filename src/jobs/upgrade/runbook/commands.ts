@@ -25,6 +25,18 @@ export const startKafka = (version: string): string => `start_kafka "${getInstal
 
 export const stopKafka = (role: 'broker' | 'controller'): string => `stop_kafka ${role}`;
 
+/** A way back often begins with a node that did not start. */
+export const stopIfRunning = (role: 'broker' | 'controller'): string => `stop_if_running ${role}`;
+
+export const requireCleanShutdown = 'require_clean_shutdown';
+
+/** With a wrong path, a clean shutdown would look unclean, and the broker would stay down. */
+export const hasLogDirectories: Check = {
+  meaning: "LOG_DIRS has this broker's log directories.",
+  command: 'list_dirs_without meta.properties',
+  output: '',
+};
+
 export const isRunningVersion = (version: string): Check => ({
   meaning: `This node runs Kafka ${version}.`,
   command: 'read_version',

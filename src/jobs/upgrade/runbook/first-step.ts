@@ -4,7 +4,13 @@ import type { Properties } from '../model/edit.ts';
 import { suggestSession } from '../pages/behaviour.ts';
 import { listRequiredChanges, listSkippedChanges } from '../pages/verdict.ts';
 import { type Check, check, type Instructions, place, type StepContext, text } from './blocks.ts';
-import { areReplicasInSync, canUseZooKeeper, isRunningVersion, useVariables } from './commands.ts';
+import {
+  areReplicasInSync,
+  canUseZooKeeper,
+  hasLogDirectories,
+  isRunningVersion,
+  useVariables,
+} from './commands.ts';
 import { readBrokerSettings } from './properties.ts';
 
 const listPartitions = (meaning: string, command: Command): Check => ({
@@ -69,7 +75,7 @@ export function checkCluster({ rehearsal, request }: StepContext): Instructions 
         `Go through "Check in production" in the report.${isMigration ? " Back up ZooKeeper's data directory." : ''}`,
       ),
       place('each broker'),
-      check(isRunningVersion(request.from)),
+      check(isRunningVersion(request.from), hasLogDirectories),
       isMigration && checkAssumedListener(readBrokerSettings(request)),
       place('one broker'),
       check(...ofPartitions),

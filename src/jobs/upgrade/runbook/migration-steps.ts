@@ -25,7 +25,7 @@ import {
   passGate,
   requireValue,
   startKafka,
-  stopKafka,
+  stopIfRunning,
   topicsTool,
 } from './commands.ts';
 import { type ControllerListener, newPassword } from './controller-listener.ts';
@@ -191,7 +191,7 @@ export function startControllers(context: StepContext): Instructions {
     wayBack: [
       place('each controller'),
       'Disable its automatic restart, and stop it:',
-      shell(stopKafka('controller')),
+      shell(stopIfRunning('controller')),
       moveMetadataAside(),
     ],
   };
@@ -247,7 +247,7 @@ const returnToZooKeeper = (): Content => [
     'From the next command until `/controller` is deleted, the cluster has no controller and cannot elect leaders. Disable the automatic restart of the controllers, open a shell on a broker now, and have its commands ready.',
   ),
   place(`each controller, ${atOnce}`),
-  shell(stopKafka('controller')),
+  shell(stopIfRunning('controller')),
   place('one broker, immediately'),
   "Raise ZooKeeper's controller epoch above that of KRaft, or partitions may be left without a leader (KAFKA-20488). Then delete the two znodes, so that a broker becomes the controller:",
   shell(

@@ -16,6 +16,7 @@ import {
   formatLines,
   readBrokerSettings,
   readControllerSettings,
+  readNewSettings,
   removeKeys,
   selectKeys,
 } from './properties.ts';
@@ -52,7 +53,7 @@ export function changeBrokerFile(file: Properties, step: OutlinedStep, request: 
 
 function findEdit(file: Properties, { id, stage }: OutlinedStep, request: UpgradeRequest): Edit {
   const [old, next] = [getRelease(stage.from), getRelease(stage.to)];
-  const withNewVersion = stage.to === request.to ? request.configuration?.settings?.withNewVersion : {};
+  const withNewVersion = stage.to === request.to ? readNewSettings(request) : {};
   switch (id) {
     case 'zookeeper-upgrade':
       return { ...(old !== next && { [protocolKey]: file[protocolKey] ?? old }), ...withNewVersion };

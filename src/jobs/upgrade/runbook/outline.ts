@@ -1,9 +1,15 @@
 /** The numbered steps of the runbook. They follow the plan that the rehearsal executes. */
 
-import { getRelease } from '../../../model/cluster/mode.ts';
 import { planRequest } from '../checks/match-steps.ts';
 import type { ForwardPart } from '../model/plan.ts';
-import { getStageKind, listStages, protocolKey, type Stage } from '../model/stages.ts';
+import {
+  findProtocol,
+  getStageKind,
+  isNewerProtocol,
+  listStages,
+  protocolKey,
+  type Stage,
+} from '../model/stages.ts';
 import type { Finding, UpgradeRequest } from '../model/upgrade-json.ts';
 
 export type StepId =
@@ -46,13 +52,10 @@ export function outlineRunbook(request: UpgradeRequest): OutlinedStep[] {
   const stages = listStages(request);
   const findings = listFindings(request);
   const steps = stages.flatMap((stage, index) => {
-    const isPatch = getRelease(stage.from) === getRelease(stage.to);
     const ids = final
       .filter((part) => part.do !== 'revert')
       .filter((part) => getPartStage(part, request) === stage.kind)
-      .flatMap((part) => listStepIds(part, stage))
-      // A patch has neither a new protocol nor new features.
-      .filter((id) => !isPatch || (id !== 'protocol' && id !== 'features'));
+      .flatMap((part) => listStepIds(part, stage));
     // An upgrade with ZooKeeper makes the preparations in its own restart.
     const needsRestart =
       stage.kind !== 'zookeeper-upgrade' && findings.some(({ step }) => step === 'preparation');
@@ -67,9 +70,19 @@ export function outlineRunbook(request: UpgradeRequest): OutlinedStep[] {
     id,
     number: index + 1,
     title: nameStep(id, stage, request),
-    isIrreversible: irreversible.includes(id) || (id === 'preparation' && raisesProtocol),
+    isIrreversible:
+      irreversible.includes(id) ||
+      (id === 'preparation' && raisesProtocol) ||
+      (id === 'zookeeper-upgrade' && hasNewProtocol(stage, request)),
     stage,
   }));
+}
+
+/** Whether the team's own change raises the protocol version in the restart of this stage. */
+function hasNewProtocol({ from, to }: Stage, request: UpgradeRequest): boolean {
+  const { brokers = {}, withNewVersion = {} } = request.configuration?.settings ?? {};
+  const isChanged = to === request.to && protocolKey in withNewVersion;
+  return isChanged && isNewerProtocol(findProtocol(withNewVersion, to), findProtocol(brokers, from));
 }
 
 /** @returns the step that makes the change; undefined if the team has to make it before the first step */
@@ -102,11 +115,12 @@ function listStepIds(part: ForwardPart, stage: Stage): StepId[] {
   }
 }
 
-function nameStep(id: StepId, { to }: Stage, { mode }: UpgradeRequest): string {
+function nameStep(id: StepId, { from, to }: Stage, { mode }: UpgradeRequest): string {
+  const novelty = from === to ? 'the new configuration' : `Kafka ${to}`;
   const titles: Record<StepId, string> = {
     start: 'Check the cluster',
     preparation: 'Prepare the brokers',
-    'zookeeper-upgrade': `Restart the brokers with Kafka ${to}`,
+    'zookeeper-upgrade': `Restart the brokers with ${novelty}`,
     protocol: 'Upgrade the protocol version',
     controllers: 'Start the KRaft controllers',
     'migration-mode': 'Restart the brokers in migration mode',
@@ -116,7 +130,7 @@ function nameStep(id: StepId, { to }: Stage, { mode }: UpgradeRequest): string {
     'zookeeper-shutdown': 'Shut down ZooKeeper',
     topics: 'Change the settings of topics',
     'controller-upgrade': `Restart the controllers with Kafka ${to}`,
-    'broker-upgrade': `Restart the ${mode === 'kraft-combined' ? 'nodes' : 'brokers'} with Kafka ${to}`,
+    'broker-upgrade': `Restart the ${mode === 'kraft-combined' ? 'nodes' : 'brokers'} with ${novelty}`,
     features: 'Upgrade the features',
   };
   return titles[id];

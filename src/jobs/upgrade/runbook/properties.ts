@@ -1,6 +1,6 @@
 import { stringify } from 'dot-properties';
 import { placeholder } from '../../../base/secrets/names.ts';
-import type { Edit, Properties } from '../model/edit.ts';
+import { type Edit, findDifference, type Properties } from '../model/edit.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 
 export const selectKeys = (settings: Properties, isSelected: (key: string) => boolean): Properties =>
@@ -20,8 +20,7 @@ export const formatLines = (settings: Properties): string[] =>
   Object.entries(settings).map(([key, value]) => formatLine(key, showValue(key, value)));
 
 export function formatDiff(before: Properties, after: Properties): string[] {
-  const changed = Object.keys({ ...before, ...after }).filter((key) => before[key] !== after[key]);
-  return changed.flatMap((key) => [
+  return Object.keys(findDifference(before, after)).flatMap((key) => [
     ...(before[key] === undefined ? [] : [`-${formatLine(key, before[key])}`]),
     ...(after[key] === undefined ? [] : [`+${formatLine(key, showValue(key, after[key]))}`]),
   ]);
@@ -30,6 +29,15 @@ export function formatDiff(before: Properties, after: Properties): string[] {
 /** Earlier versions stored only the settings that the controllers need. */
 export const readBrokerSettings = ({ configuration }: UpgradeRequest): Properties =>
   configuration?.settings?.brokers ?? readControllerSettings({ configuration });
+
+/** What changes together with the new version. Two hidden values would look the same in a diff. */
+export const readNewSettings = ({ configuration }: UpgradeRequest): Edit =>
+  Object.fromEntries(
+    Object.entries(configuration?.settings?.withNewVersion ?? {}).map(([key, value]) => [
+      key,
+      value?.includes(placeholder) ? `<the new value of ${key}>` : value,
+    ]),
+  );
 
 export const readControllerSettings = ({
   configuration,

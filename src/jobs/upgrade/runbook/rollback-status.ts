@@ -20,7 +20,8 @@ const points: Partial<Record<StepId, RollbackOption['after']>> = {
 export function describeRollbackStatus(step: OutlinedStep, { report, command }: Rehearsal): Content {
   if (step.id === 'start' || step.isIrreversible) return undefined;
   const after = points[step.id];
-  if (after === undefined)
+  const { kind, from, to } = step.stage;
+  if (after === undefined || (kind !== 'migration' && from === to))
     return 'This way back was not rehearsed. kafka-chaos cannot rehearse it, so try it on a staging cluster.';
   if (isRehearsed({ of: step.stage.kind, after }, report?.rollbacks ?? []))
     return 'This way back was rehearsed.';

@@ -1,8 +1,11 @@
 /** The runbook: the steps of the rehearsal, as an operator executes them on the team's own cluster. */
 
+import { join } from 'node:path';
 import {
   type Block,
   type Content,
+  chart,
+  group,
   link,
   list,
   paragraph,
@@ -13,9 +16,11 @@ import {
 } from '../../../base/document/blocks.ts';
 import { renderHtml } from '../../../base/document/html.ts';
 import { renderMarkdown } from '../../../base/document/markdown.ts';
+import { writeFiles } from '../../../base/write-files.ts';
 import { renderStaticPage } from '../../../reports/html/html-file.ts';
 import { verdictWords } from '../../../reports/run/verdict-word.ts';
 import type { Rehearsal } from '../checks/rehearsal.ts';
+import { applyEdit } from '../model/edit.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { nameRehearsal } from '../pages/verdict.ts';
 import { declareAccessListing } from './access-listing.ts';
@@ -25,7 +30,7 @@ import { checkCluster } from './first-step.ts';
 import { migrationSteps } from './migration-steps.ts';
 import { changeBrokerFile, describeControllerFile, describePresentFile } from './node-files.ts';
 import { findManager, type OutlinedStep, outlineRunbook, type StepId } from './outline.ts';
-import { formatDiff, readBrokerSettings } from './properties.ts';
+import { formatDiff, readBrokerSettings, readNewSettings } from './properties.ts';
 import { describeRollbackStatus } from './rollback-status.ts';
 import { upgradeSteps } from './upgrade-steps.ts';
 import { declareFunctions, declareVariables, getInstallation, isUsed } from './variables-file.ts';
@@ -37,14 +42,15 @@ interface Runbook {
   sections: Section[];
 }
 
-type Section = Instructions & { title: string };
+type Section = Instructions & { title: string; isIrreversible?: boolean };
 
 const writers: Record<StepId, StepWriter> = { start: checkCluster, ...upgradeSteps, ...migrationSteps };
 
-export function writeRunbook(rehearsal: Rehearsal): Runbook {
+/** @param options.isDraft for a dry run, which has no report */
+export function writeRunbook(rehearsal: Rehearsal, { isDraft = false } = {}): Runbook {
   const { request, verdict } = rehearsal;
   const route = { ...request, rollbackAfter: undefined };
-  const title = `Runbook: ${nameRehearsal({ request: route, endsOnOldVersion: false })}`;
+  const title = `Runbook${isDraft ? ', not rehearsed' : ''}: ${nameRehearsal({ request: route, endsOnOldVersion: false })}`;
   const [before, after] =
     verdict === 'go'
       ? ['The verdict of the rehearsal was Go. Its report is ', '.']
@@ -54,13 +60,18 @@ export function writeRunbook(rehearsal: Rehearsal): Runbook {
         ];
   const manager = findManager(request);
   const introduce = (report: string): Content => [
-    paragraph(before, link(report, report), after),
-    (manager === undefined ? describeUse() : describeManager(manager, request)).map(text),
+    isDraft ? describeDraft(rehearsal) : paragraph(before, link(report, report), after),
+    (manager === undefined ? describeUse(isDraft) : describeManager(manager, request)).map(text),
   ];
   if (manager !== undefined) return { title, introduce, sections: [] };
   const steps = writeSteps(rehearsal);
   return { title, introduce, sections: [writeVariables(request, steps), ...steps] };
 }
+
+const describeDraft = ({ verdict }: Rehearsal): Block =>
+  text(
+    `Do not start yet: a dry run wrote this runbook, so nothing was rehearsed.${verdict === 'no-go' ? ' It has already found a reason for a No-go.' : ''} Run the same command without \`--dry-run\` to get the verdict, the report and the final runbook.`,
+  );
 
 function describeManager(manager: string, { mode }: UpgradeRequest): string[] {
   const isMigration = mode === 'zk-to-kraft';
@@ -71,9 +82,9 @@ function describeManager(manager: string, { mode }: UpgradeRequest): string[] {
   return [how, `To measure what clients notice, run \`kafka-chaos watch\` during the change.`];
 }
 
-function describeUse(): string[] {
+function describeUse(isDraft: boolean): string[] {
   return [
-    `The rehearsal had the same steps, but other addresses and logins. Try this runbook on a staging cluster first. To measure what clients notice, run \`kafka-chaos watch\` at the same time.`,
+    `The rehearsal ${isDraft ? 'will have' : 'had'} the same steps, but other addresses and logins. Try this runbook on a staging cluster first. To measure what clients notice, run \`kafka-chaos watch\` at the same time.`,
     'Go on to the next node or step only when each check prints what its comment says. Repeat a check until it does. In each rolling restart, restart the active controller last: it is the node whose metric `ActiveControllerCount` is 1.',
   ];
 }
@@ -103,6 +114,7 @@ function writeSteps(rehearsal: Rehearsal): Section[] {
     const warning = 'This step cannot be undone. Do it only after the cluster has run well for some days.';
     return {
       title: `Step ${step.number}: ${step.title}${step.isIrreversible ? ' (point of no return)' : ''}`,
+      isIrreversible: step.isIrreversible,
       blocks: [step.isIrreversible && warning, blocks],
       wayBack: [describeRollbackStatus(step, rehearsal), wayBack, continueWayBack(step, outline[index - 1])],
     };
@@ -112,12 +124,14 @@ function writeSteps(rehearsal: Rehearsal): Section[] {
 /** The way back of the next step leads to the state after these, in which a cluster should not stay. */
 const undoneTogether: readonly StepId[] = ['migration-mode', 'dual-write', 'controller-upgrade'];
 
+const nameWayBack = (step: number): string => `way-back-${step}`;
+
 const continueWayBack = (step: OutlinedStep, previous: OutlinedStep | undefined): Content =>
   previous !== undefined &&
   undoneTogether.includes(previous.id) &&
   paragraph(
-    `${step.id === 'dual-write' ? 'Follow' : 'To go back further, follow'} the way back of `,
-    link(`step ${previous.number}`, `#section-${previous.number}`),
+    `${step.id === 'dual-write' ? 'Follow' : 'To go back further, follow'} `,
+    link(`the way back of step ${previous.number}`, `#${nameWayBack(previous.number)}`),
     '.',
   );
 
@@ -132,7 +146,10 @@ function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Sec
     ...declareFunctions(code, brokers),
     ...(isUsed('list_access', code) ? declareAccessListing(brokers) : []),
   ];
-  const variables = declareVariables([code, ...functions].join('\n'), [...new Set([from, via, to])], brokers);
+  // The feature upgrade comes after the restart with the new settings.
+  const minIsr = Object.entries(readNewSettings(request)).filter(([key]) => key === 'min.insync.replicas');
+  const known = applyEdit(brokers, Object.fromEntries(minIsr));
+  const variables = declareVariables([code, ...functions].join('\n'), [...new Set([from, via, to])], known);
   return {
     title: 'Variables',
     blocks: [
@@ -148,8 +165,21 @@ function writeVariables(request: UpgradeRequest, steps: readonly Section[]): Sec
   };
 }
 
-const toSection = ({ title, blocks, wayBack }: Section): Block =>
-  section(title, blocks, styled('way-back', section('Way back', wayBack)));
+const hasWayBack = ({ wayBack }: Section): boolean => toBlocks(wayBack).length > 0;
+
+function toSection(step: Section, number: number): Block {
+  const anchor = chart(shape('span', { id: nameWayBack(number) }));
+  const wayBack = styled('way-back', group(anchor, section('Way back', step.wayBack)));
+  return section(step.title, step.blocks, hasWayBack(step) && wayBack);
+}
+
+export function writeRunbookFiles(folder: string, runbook: Runbook): void {
+  const files = [
+    { path: join(folder, 'runbook.md'), content: renderRunbookMarkdown(runbook) },
+    { path: join(folder, 'runbook.html'), content: renderRunbookHtml(runbook) },
+  ];
+  writeFiles(files, { createsFolders: true });
+}
 
 export const renderRunbookMarkdown = ({ title, introduce, sections }: Runbook): string =>
   renderMarkdown(section(title, introduce('upgrade.md'), sections.map(toSection)));
@@ -166,12 +196,17 @@ const addCopyButtons = `for (const pre of document.querySelectorAll('pre:not(:ha
 
 /** The variables are section 0, so each step has the section of its number. */
 export function renderRunbookHtml({ title, introduce, sections }: Runbook): string {
-  const contents = list(sections.map((each, i) => link(each.title, `#section-${i}`)));
+  const contents = list(
+    sections.map((each, i) => [
+      link(each.title, `#section-${i}`),
+      ...(hasWayBack(each) && !each.isIrreversible ? [' · ', link('way back', `#${nameWayBack(i)}`)] : []),
+    ]),
+  );
   const elements = [
     shape('h1', {}, title),
     ...renderHtml(introduce('upgrade.html')),
     sections.length > 0 && shape('nav', {}, ...renderHtml(contents)),
-    ...sections.map((each, i) => shape('div', { id: `section-${i}` }, ...renderHtml(toSection(each)))),
+    ...sections.map((each, i) => shape('div', { id: `section-${i}` }, ...renderHtml(toSection(each, i)))),
   ];
   return renderStaticPage(title, 'jobs/upgrade/runbook/runbook.css', elements, addCopyButtons);
 }

@@ -26,8 +26,10 @@ import {
   isControllerCaughtUp,
   isInstalled,
   isRunningVersion,
+  requireCleanShutdown,
   requireValue,
   startKafka,
+  stopIfRunning,
   stopKafka,
   useVariables,
 } from './commands.ts';
@@ -35,18 +37,28 @@ import { listFindings, type OutlinedStep } from './outline.ts';
 import { getInstallation } from './variables-file.ts';
 
 export const upgradeSteps = {
-  preparation: (context) => reconfigureBrokers(context, context.step.stage.from),
-  'zookeeper-upgrade': ({ step, diff }) => restartNodes(step, { ...step.stage, kind: 'broker', diff }),
-  protocol: (context) => reconfigureBrokers(context, context.step.stage.to),
+  preparation: (context) => restartBrokers(context, { to: context.step.stage.from }),
+  'zookeeper-upgrade': restartBrokers,
+  protocol: (context) => restartBrokers(context, { from: context.step.stage.to }),
   topics: changeTopics,
   'controller-upgrade': upgradeControllers,
-  'broker-upgrade': ({ request, step, diff }) =>
-    restartNodes(step, { ...step.stage, kind: request.mode === 'kraft-combined' ? 'node' : 'broker', diff }),
+  'broker-upgrade': restartBrokers,
   features: upgradeFeatures,
 } satisfies Record<string, StepWriter>;
 
-function reconfigureBrokers({ step, diff }: StepContext, version: string): Instructions {
-  const { blocks, wayBack } = restartNodes(step, { kind: 'broker', from: version, to: version, diff });
+/** The settings whose values differ from broker to broker. */
+const ofOneBroker = /^[+-]((advertised\.)?listeners|broker\.rack|(broker|node)\.id)=(?!\$\{NODE_ID)/;
+
+/** @param versions by default, those of the stage */
+function restartBrokers(
+  { request, step, diff }: StepContext,
+  versions: Partial<Pick<Restart, 'from' | 'to'>> = {},
+): Instructions {
+  const kind = request.mode === 'kraft-combined' ? 'node' : 'broker';
+  const { blocks: restart, wayBack } = restartNodes(step, { ...step.stage, ...versions, kind, diff });
+  const reminder =
+    'The diff below has the addresses, the id or the rack of one broker. Give each broker its own.';
+  const blocks = [diff.some((line) => ofOneBroker.test(line)) && reminder, restart];
   if (!step.isIrreversible) return { blocks, wayBack };
   return {
     blocks,
@@ -114,7 +126,7 @@ function upgradeFeatures({ request, step, raised }: StepContext): Instructions {
   );
   if (levels.length === 0)
     return {
-      blocks: ['The rehearsal did not complete this step, so the feature levels are not known.'],
+      blocks: ['This step was not rehearsed, so the feature levels are not known.'],
       wayBack,
     };
   const tool = connect(`"${getInstallation(to)}/bin/kafka-features.sh"`);
@@ -173,11 +185,18 @@ const preconditions: Record<NodeKind, Check[]> = {
   node: [areVotersCaughtUp, areReplicasInSync],
 };
 
-export function restartNodes({ number }: OutlinedStep, { kind, from, to, diff }: Restart): Instructions {
+export function restartNodes(
+  { number, isIrreversible }: OutlinedStep,
+  { kind, from, to, diff }: Restart,
+): Instructions {
   const copy = `"$CONFIG.before-step-${number}"`;
   const restoreFile = `cp -p "$CONFIG" "$CONFIG.undone-step-${number}" && mv ${copy} "$CONFIG"`;
-  const restart = (version: string): string =>
-    `${stopKafka(kind === 'controller' ? kind : 'broker')} && ${startKafka(version)}`;
+  const role = kind === 'controller' ? kind : 'broker';
+  // A controller has no file that marks a clean shutdown.
+  const hasLogs = role === 'broker';
+  const restart = [stopKafka(role), ...(hasLogs ? [requireCleanShutdown] : []), startKafka(to)].join(' && ');
+  // The way back reports an unclean shutdown, but starts the node anyway.
+  const startAgain = hasLogs ? `{ ${requireCleanShutdown}; ${startKafka(from)}; }` : startKafka(from);
   const edit: Content = [
     'Keep a copy of its file:',
     // A second attempt must not overwrite the copy.
@@ -197,13 +216,15 @@ export function restartNodes({ number }: OutlinedStep, { kind, from, to, diff }:
       ],
       diff.length > 0 && edit,
       text(`Restart the ${kind}:`),
-      shell(restart(to)),
+      shell(restart),
+      hasLogs &&
+        `If the shutdown was not clean, the ${kind} is not started, because the recovery of large logs can take hours. ${isIrreversible ? 'Start it with the last part of the command' : 'Follow the way back for it'}, and find the cause before you stop another ${kind}. A common cause is a short stop timeout in systemd or Docker.`,
       check(isRunningVersion(to), ...checks[kind]),
     ],
     wayBack: [
       place(`each ${kind} that you have changed, one at a time`),
       `If a ${kind} is down or has failed a check, begin with that one.`,
-      shell(...(diff.length === 0 ? [] : [restoreFile]), restart(from)),
+      shell(...(diff.length === 0 ? [] : [restoreFile]), `${stopIfRunning(role)} && ${startAgain}`),
       check(isRunningVersion(from), ...checks[kind]),
     ],
   };

@@ -22,6 +22,7 @@ const ofCluster = {
 const ofNode = {
   NODE_ID: "this node's id; a broker has it in meta.properties",
   CONFIG: "the path of this node's properties file",
+  LOG_DIRS: "this broker's log.dirs, without spaces after the commas",
   HEAP_OPTS: "this node's KAFKA_HEAP_OPTS, such as -Xms6g -Xmx6g",
   JVM_OPTS: "this node's KAFKA_OPTS, such as its JAAS file and its agents",
 };
@@ -64,6 +65,7 @@ export function declareVariables(code: string, versions: readonly string[], brok
   const known: Record<string, string | undefined> = {
     CHECK_TOPIC: 'kraft-migration-check',
     MIN_ISR: brokers['min.insync.replicas'],
+    LOG_DIRS: brokers['log.dirs'] ?? brokers['log.dir'],
     ZOOKEEPER: brokers['zookeeper.connect'],
     VOTERS: brokers['controller.quorum.voters'],
   };
@@ -111,11 +113,19 @@ const processFunctions: readonly string[] = [
   'require_stopped() { [ -z "$(find_kafka)" ] || refuse "Kafka still runs with $CONFIG."; }',
   `read_setting() { tr -d ' \\t' < "$CONFIG" | sed -En "s/^($1)[=:]([a-z0-9,]*).*/\\2/p" | tail -n 1; }`,
   '# $1 is broker or controller.',
-  'stop_kafka() (',
+  'require_node() (',
   "  roles=$(read_setting process.roles) id=$(read_setting 'node.id|broker.id')",
   '  echo "${roles:-broker}" | grep -qw "$1" && [ "${id:-$NODE_ID}" = "$NODE_ID" ] ||',
-  '    refuse "Nothing was stopped: $CONFIG is not the file of $1 $NODE_ID." || exit',
-  '  stop_process kafka.Kafka "$CONFIG"',
+  '    refuse "Nothing was stopped: $CONFIG is not the file of $1 $NODE_ID."',
+  ')',
+  'stop_kafka() { require_node "$1" && stop_process kafka.Kafka "$CONFIG"; }',
+  'stop_if_running() { require_node "$1" && { [ -z "$(find_kafka)" ] || stop_kafka "$1"; }; }',
+  '# Prints the log directories that lack the file $1.',
+  'list_dirs_without() (IFS=,; for dir in ${LOG_DIRS:?}; do [ -e "$dir/$1" ] || echo "$dir"; done)',
+  '# A broker writes this file when it has flushed and closed all logs of the directory.',
+  'require_clean_shutdown() (',
+  '  dirs=$(list_dirs_without .kafka_cleanshutdown) || exit',
+  '  [ -z "$dirs" ] || refuse "The shutdown was not clean. At its next start, the broker must recover the logs in $dirs"',
   ')',
   '# Prints the version of the jar that the running node has open.',
   'read_version() {',

@@ -20,10 +20,16 @@ function hasChanged(key: string, before: Values, after: Values): boolean {
   return key in before && key in after && (before[key] ?? '') !== (after[key] ?? '');
 }
 
-/** Before Kafka 3.6, one setting limited timestamps in both directions (KIP-937). */
+const unlimited = '9223372036854775807';
+
+/** One setting used to limit timestamps in both directions. Kafka 3 falls back on it (KIP-937). */
 function addTimestampLimit(settings: Values): Values {
   const limit = settings['log.message.timestamp.difference.max.ms'];
-  return limit === undefined ? settings : { 'log.message.timestamp.after.max.ms': limit, ...settings };
+  if (limit === undefined) return settings;
+  const inherited = ['before', 'after']
+    .map((direction) => `log.message.timestamp.${direction}.max.ms`)
+    .filter((key) => (settings[key] ?? unlimited) === unlimited);
+  return { ...settings, ...Object.fromEntries(inherited.map((key) => [key, limit])) };
 }
 
 export function compareSettingsInEffect(): Fold<SettingsInEffect | undefined> {

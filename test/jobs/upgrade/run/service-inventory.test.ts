@@ -20,6 +20,19 @@ test('a service may commit offsets, and create groups and topics, during a rehea
   expect(compare({ billing: offsets, retries: offsets }, { ...before.topics, changelog: {} })).toEqual([]);
 });
 
+test('Kafka 4 may drop a removed override and a repeated policy, but no other setting', () => {
+  const listFor = (was: Record<string, string>, is: Record<string, string>) => {
+    const [first, second] = [was, is].map((config) => {
+      const inventory = toInventory(before);
+      return { ...inventory, topics: inventory.topics.map((topic) => ({ ...topic, config })) };
+    });
+    return compareInventories(first!, second!);
+  };
+  const outdated = { 'message.format.version': '2.8', 'cleanup.policy': 'compact,compact' };
+  expect(listFor(outdated, { 'cleanup.policy': 'compact' })).toEqual([]);
+  expect(listFor({ ...outdated, 'retention.ms': '5' }, { 'cleanup.policy': 'delete' })).toHaveLength(2);
+});
+
 test('what the upgrade loses or changes beside a service is still found', () => {
   expect(compare({ billing: { 'offset of orders-0': 0 } })).toEqual([
     'group billing: offset of orders-0 is 0, was 100',

@@ -41,13 +41,14 @@ const refusal = (reason: string) => ({ isOk: false, output: expect.stringContain
 /** Like a broker, it keeps its jar open, and does not end at once. */
 const standIn = `#!/bin/sh
 exec 3< "$JAR"
-trap 'sleep 0.3; : > "ended-$$"; exit' TERM
+trap 'sleep 0.3; : > "ended-$$"; for dir in $FLUSHED; do : > "$dir/.kafka_cleanshutdown"; done; exit' TERM
 echo ready
 read -r _`;
 
-async function startJvm(args: string[], { cwd = folder, version = '3.9.2' } = {}) {
+async function startJvm(args: string[], { cwd = folder, version = '3.9.2', flushed = ['a', 'b'] } = {}) {
   const java = existsSync(join(folder, 'java')) ? join(folder, 'java') : save('java', standIn);
-  const env = { PATH: process.env.PATH, JAR: save(`libs/kafka_2.13-${version}.jar`) };
+  const FLUSHED = flushed.map((name) => dirname(save(`${name}/meta.properties`))).join(' ');
+  const env = { PATH: process.env.PATH, FLUSHED, JAR: save(`libs/kafka_2.13-${version}.jar`) };
   const jvm = spawn(java, ['-cp', 'a.jar:'.repeat(1_000), ...args], { cwd, env });
   onTestFinished(() => void jvm.kill('SIGKILL'));
   await once(jvm.stdout, 'data');
@@ -66,11 +67,12 @@ const hasEnded = ({ pid }: ChildProcess) => globSync(`**/ended-${pid}`, { cwd: f
 
 describe.runIf(process.platform === 'linux')('with several nodes on a machine', () => {
   const restart = findCommand('brokers with Kafka 4', 'stop_kafka');
-  let broker: { CONFIG: string; NODE_ID: string; KAFKA_4_4_0: string };
+  let broker: Record<'CONFIG' | 'NODE_ID' | 'LOG_DIRS' | 'KAFKA_3_9_2' | 'KAFKA_4_4_0', string>;
   beforeEach(() => {
     save('new/bin/kafka-server-start.sh', '#!/bin/sh\nls ended-* > started');
     const CONFIG = save('our team/server.properties', 'broker.id = 1\r\n');
-    broker = { CONFIG, NODE_ID: '1', KAFKA_4_4_0: join(folder, 'new') };
+    const [LOG_DIRS, home] = [`${folder}/a,${folder}/b`, join(folder, 'new')];
+    broker = { CONFIG, NODE_ID: '1', LOG_DIRS, KAFKA_3_9_2: home, KAFKA_4_4_0: home };
   });
   const hasStarted = () => existsSync(join(folder, 'started'));
 
@@ -83,6 +85,40 @@ describe.runIf(process.platform === 'linux')('with several nodes on a machine', 
     expect(await run(restart, broker)).toEqual({ isOk: true, output: `Process ${ours.pid} has ended.` });
     expect(readFileSync(join(folder, 'started'), 'utf8')).toBe(`ended-${ours.pid}\n`);
     for (const other of others) await expectUntouched(other);
+  });
+
+  test('a broker is not started after a shutdown that was unclean in one directory', async () => {
+    await startJvm(['kafka.Kafka', broker.CONFIG], { flushed: ['a'] });
+    expect(await run(restart, broker)).toEqual(refusal(`recover the logs in ${folder}/b`));
+    expect(hasStarted()).toBe(false);
+  });
+
+  test('the first step names a log directory that does not exist', async () => {
+    save('a/meta.properties');
+    const check = findCommand('Check the cluster', 'LOG_DIRS').split('\n').at(-1)!;
+    expect(await run(check, broker)).toEqual({ isOk: true, output: `${folder}/b` });
+    expect(await run(check, { ...broker, LOG_DIRS: '' })).toEqual(refusal('LOG_DIRS'));
+  });
+
+  describe('the way back', () => {
+    const goBack = findCommand('brokers with Kafka 4', 'stop_if_running');
+
+    test('starts a broker that is down, and says that it must recover its logs', async () => {
+      save('ended-1');
+      expect(await run(goBack, broker)).toEqual({ isOk: true, output: expect.stringContaining('not clean') });
+      expect(hasStarted()).toBe(true);
+    });
+
+    test('stops a running broker first', async () => {
+      const { pid } = await startJvm(['kafka.Kafka', broker.CONFIG]);
+      expect(await run(goBack, broker)).toEqual({ isOk: true, output: `Process ${pid} has ended.` });
+      expect(readFileSync(join(folder, 'started'), 'utf8')).toBe(`ended-${pid}\n`);
+    });
+
+    test('does not start the file of another node', async () => {
+      expect(await run(goBack, { ...broker, NODE_ID: '2' })).toEqual(refusal('not the file of broker 2'));
+      expect(hasStarted()).toBe(false);
+    });
   });
 
   test('a relative path belongs to the directory of its process', async () => {

@@ -87,7 +87,9 @@ describe('the steps', () => {
     });
     expect(starts).toHaveLength(13);
     for (const { code, version, check } of starts) {
-      expect(code).toMatch(/(stop_kafka \w+|format .*) &&\s+start_kafka/);
+      expect(code).toMatch(
+        /(stop_(kafka|if_running) \w+|format .*) &&\s+((\{ )?require_clean_shutdown(;| &&) )?start_kafka/,
+      );
       expect(check).toContain(`Prints ${version}.\nread_version`);
     }
   });
@@ -274,6 +276,28 @@ test('the way back from migration mode empties the controllers, which would othe
   expect(findStep(write(migration, withZooKeeper), 'migration mode')).toMatch(
     /delete \/migration.*mv "\$\{METADATA_DIR/s,
   );
+});
+
+test('a link to a way back leads to that way back', () => {
+  const page = renderRunbookHtml(writeRunbook(rehearse(rolling, {})));
+  const target = /href="#([\w-]+)">the way back of step 2</.exec(page)![1];
+  expect(page.split('id="section-')[3]).toMatch(new RegExp(`id="${target}"[^]{0,40}<h3>Way back`));
+  expect(page.split('</nav>')[0]!.match(/#way-back-\d/g)).toEqual(['#way-back-2', '#way-back-3']);
+});
+
+test('the diff shows a new password and a removed setting, and the features keep the new minimum', () => {
+  const settings = { 'ssl.key.password': 'old-secret', 'num.io.threads': '4', 'min.insync.replicas': '2' };
+  const settingsAfter = {
+    'ssl.key.password': 'new-secret',
+    'num.io.threads': null,
+    'min.insync.replicas': '3',
+  };
+  const runbook = write(rolling, settings, { settingsAfter });
+  expect(readDiff(runbook, 'brokers with')).toEqual(
+    expect.arrayContaining(['+ssl.key.password=<the new value of ssl.key.password>', '-num.io.threads=4']),
+  );
+  expect(runbook).not.toMatch(/\w-secret/);
+  expect(runbook).toMatch(/^MIN_ISR=3 /m);
 });
 
 describe('the output of kafka-configs.sh', () => {

@@ -90,7 +90,7 @@ export async function startTeamCluster(team: Team) {
     await machine.write('admin.properties', team.adminProperties);
   }
   await installCertificates(machines);
-  const nodes = machines.map((machine) => describeNode(machine, versions));
+  const nodes = machines.map((machine) => describeNode(machine, team));
   const runTool = (machine: Machine, command: string) =>
     machine.run(`KAFKA_OPTS=${jaasOption} ${getInstallation(versions[0]!)}/bin/${command}`);
 
@@ -118,7 +118,7 @@ export async function startTeamCluster(team: Team) {
   return Object.assign(stack.move(), { nodes });
 }
 
-function describeNode(machine: Machine, versions: string[]): Node {
+function describeNode(machine: Machine, { versions, writeBrokerProperties }: Team): Node {
   const [kind, id = ''] = machine.name.split('-');
   const installations = versions.map((each) => [`KAFKA_${each.replaceAll('.', '_')}`, getInstallation(each)]);
   const variables = {
@@ -133,6 +133,7 @@ function describeNode(machine: Machine, versions: string[]): Node {
     CONTROLLER_PRINCIPALS: 'User:CN=controller',
     CONTROLLER_TRUST_STORE: `${home}/trusted.p12`,
     ...(kind === 'zookeeper' ? { ZOOKEEPER_CONFIG: config } : { NODE_ID: id, CONFIG: config }),
+    ...(kind === 'broker' && { LOG_DIRS: /^log\.dirs=(.*)/m.exec(writeBrokerProperties(Number(id)))![1]! }),
     ...(kind === 'controller' && {
       CONTROLLER_ADDRESS: `${machine.name}:9093`,
       METADATA_DIR: `${home}/metadata`,
