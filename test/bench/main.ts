@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- NAME [REPEATS] [MODE]`: speeds, as ratios within one run, because machines differ and are
- * noisy.
+ * `npm run bench -- NAME [REPEATS] [MODE] [SIZE]`: speeds, as ratios within one run, because machines differ
+ * and are noisy. The file of each benchmark says what its mode and its size are. An empty mode is none.
  */
 
 import '../with-extensions.ts';
@@ -8,10 +8,12 @@ import { benchBoot } from './boot.ts';
 import { benchConnections, benchNeighbour } from './budget.ts';
 import { benchCalibrate } from './calibrate.ts';
 import { benchCheck } from './check.ts';
+import { benchCommands } from './commands.ts';
 import { benchGate } from './gate.ts';
 import { benchLargeCluster } from './large-cluster.ts';
 import { benchLoad } from './load.ts';
 import { benchLogs } from './logs.ts';
+import { benchLongWatch } from './long-watch.ts';
 import { benchNights } from './nights.ts';
 import { benchProbe } from './probe.ts';
 import { benchRelay } from './relay.ts';
@@ -20,16 +22,20 @@ import { benchScheduler } from './scheduler.ts';
 import { benchWatch } from './watch.ts';
 import { benchWire } from './wire.ts';
 
-const benchmarks: Record<string, (repeats: number, mode: string | undefined) => Promise<boolean>> = {
+type Benchmark = (repeats: number, mode: string | undefined, size: number | undefined) => Promise<boolean>;
+
+const benchmarks: Record<string, Benchmark> = {
   boot: benchBoot,
   calibrate: benchCalibrate,
   check: benchCheck,
+  commands: benchCommands,
   connections: benchConnections,
   gate: benchGate,
   'large-cluster': benchLargeCluster,
   load: benchLoad,
   logs: benchLogs,
-  neighbour: benchNeighbour,
+  'long-watch': benchLongWatch,
+  neighbour: (repeats, checkout) => benchNeighbour(repeats, checkout),
   'neighbour-quota': (repeats, checkout) => benchNeighbour(repeats, checkout, 'quota'),
   nights: benchNights,
   probe: benchProbe,
@@ -40,10 +46,13 @@ const benchmarks: Record<string, (repeats: number, mode: string | undefined) => 
   wire: benchWire,
 };
 
-const [name = '', repeats, mode] = process.argv.slice(2);
+const [name = '', repeats, mode, size] = process.argv.slice(2);
 const benchmark = benchmarks[name];
 if (benchmark === undefined) {
   console.error(`which benchmark? there are ${Object.keys(benchmarks).join(', ')}`);
   process.exit(64);
 }
-process.exit((await benchmark(Number(repeats ?? (name === 'calibrate' ? 20 : 5)), mode)) ? 0 : 1);
+const times = Number(repeats ?? (name === 'calibrate' ? 20 : 5));
+process.exit(
+  (await benchmark(times, mode || undefined, size === undefined ? undefined : Number(size))) ? 0 : 1,
+);

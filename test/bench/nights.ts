@@ -1,36 +1,44 @@
-/** What `run --since` and `trend` cost with 300 stored nights, each a copy of one real night. */
+/**
+ * What `run --since` and `trend` cost with 300 stored nights, each a copy of one real night:
+ * `npm run bench -- nights 3 [OTHER_CHECKOUT] [NIGHTS]`.
+ */
 
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serializeSuite } from '../../src/judge/formats/suite-json.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
+import { measureInTurn } from './in-turn.ts';
 
 const root = join(import.meta.dirname, '../..');
-const nights = 300;
-const allowed = { seconds: 5, megabytes: 500 };
-const printUsage =
-  'data:text/javascript,process.on("exit",()=>console.error("\\n"+JSON.stringify(process.resourceUsage())))';
+const allowed = { firstTrendSeconds: 30, seconds: 5, megabytes: 500 };
 
-/** @param kept a folder in which the nights and their database stay for the next time */
-export async function benchNights(_repeats: number, kept?: string): Promise<boolean> {
-  const folder = kept ?? mkdtempSync(join(tmpdir(), 'kafka-chaos-nights-'));
-  if (!existsSync(join(folder, 'trend.duckdb'))) {
-    writeNights(folder);
-    measure('trend, which fills its database', ['trend', folder]);
-  }
-  const fits = [
-    measure('run --since --dry-run', ['run', '--suite', 'core', '--since', folder, '--dry-run']),
-    measure('trend', ['trend', folder]),
-  ];
-  if (kept === undefined) rmSync(folder, { recursive: true });
-  console.log(`allowed: ${allowed.seconds} s and ${allowed.megabytes} MB, except for filling the database`);
-  return fits.every(Boolean);
+export async function benchNights(repeats: number, otherCheckout?: string, nights = 300): Promise<boolean> {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-nights-'));
+  writeNights(folder.path, nights);
+  const turns = { repeats, otherCheckout, cwd: folder.path };
+  const prepare = (): void => rmSync(join(folder.path, 'trend.duckdb'), { force: true });
+  const since = measureInTurn(
+    'run --since --dry-run',
+    'run --suite core --since . --dry-run'.split(' '),
+    turns,
+  );
+  const first = measureInTurn('the first trend', ['trend', './'], { ...turns, prepare });
+  // The other checkout has filled the database last, and an older version cannot open a migrated one.
+  const later = measureInTurn('a later trend', ['trend', './'], { ...turns, otherCheckout: undefined });
+  console.log(
+    `allowed: ${allowed.firstTrendSeconds} processor seconds for the first trend, and otherwise ${allowed.seconds} and ${allowed.megabytes} MB`,
+  );
+  return (
+    first.own.processorSeconds <= allowed.firstTrendSeconds &&
+    [since, later].every(
+      ({ own }) => own.processorSeconds <= allowed.seconds && own.megabytes <= allowed.megabytes,
+    )
+  );
 }
 
 /** They were made without `--since`, so no stored baseline stands for the earlier ones. */
-function writeNights(folder: string): void {
+export function writeNights(folder: string, nights: number): void {
   const { results, ...about } = readResults(join(root, 'results/reference/service-night'));
   console.log(`${nights} nights of ${results.length} runs`);
   for (let night = 0; night < nights; night++) {
@@ -57,19 +65,4 @@ function writeNights(folder: string): void {
     };
     writeFileSync(join(folder, `${night}`, 'suite.json'), serializeSuite(head, results));
   }
-}
-
-function measure(name: string, args: readonly string[]): boolean {
-  const beganMs = performance.now();
-  const command = ['--import', printUsage, join(root, 'src/cli.ts'), ...args];
-  const { status, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
-  if (status !== 0) throw new Error(`${name} failed: ${stderr}`);
-  const seconds = (performance.now() - beganMs) / 1_000;
-  const usage: NodeJS.ResourceUsage = JSON.parse(stderr.trim().split('\n').at(-1)!);
-  const cpuSeconds = (usage.userCPUTime + usage.systemCPUTime) / 1e6;
-  const megabytes = (usage.maxRSS * 1_024) / 1e6;
-  console.log(
-    `${name}: ${seconds.toFixed(1)} s (CPU: ${cpuSeconds.toFixed(1)} s), ${megabytes.toFixed(0)} MB`,
-  );
-  return seconds <= allowed.seconds && megabytes <= allowed.megabytes;
 }

@@ -33,6 +33,12 @@ export async function recordWatch(id: string, historyPath: string, truth: TopicT
 
 export const judgeWatch = (id: string) => judgePacked(readFileSync(getWatchPath(id)));
 
+/** The header, and then the entries. */
+export const readWatchLines = (id: string): string[] =>
+  toLines(unpack(readFileSync(getWatchPath(id))).history);
+
+const unpack = (packed: Buffer): Recording => JSON.parse(brotliDecompressSync(packed).toString());
+
 /** It keeps every entry, because the verdict of a watch also depends on the probe's records and latency. */
 export async function pack(historyPath: string, truth: TopicTruth[]): Promise<Buffer> {
   const entries = [await readHeader(historyPath), ...(await Array.fromAsync(readHistory(historyPath)))];
@@ -41,7 +47,7 @@ export async function pack(historyPath: string, truth: TopicTruth[]): Promise<Bu
 }
 
 export async function judgePacked(packed: Buffer): Promise<{ run: Run; truth: TopicTruth[] }> {
-  const { history, truth }: Recording = JSON.parse(brotliDecompressSync(packed).toString());
+  const { history, truth } = unpack(packed);
   using temporary = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-watch-'));
   const path = join(temporary.path, 'history.ndjson');
   writeFileSync(path, `${toLines(history).join('\n')}\n`);
