@@ -63,7 +63,7 @@ export const trend: CommandOf<typeof trendCommand> = async (request, { say, hand
   };
   const { points, label, beside } = await withDatabase(file, async (database) => {
     await prepareSchema(database, file);
-    await ingestSuites(database, suites, reportSkipped, signal, nights);
+    await ingestSuites(database, suites, { reportSkipped, say, signal, nights });
     const runs = await readRuns(database);
     const read = async (each: Measure, instead?: typeof judged) => ({
       measure: each,

@@ -3,70 +3,91 @@
  * deleted.
  */
 
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DuckDBConnection } from '@duckdb/node-api';
-import { askFeatures, splitMeasure } from '../../judge/extensions/installed.ts';
-import type { Run } from '../../judge/formats/run-json.ts';
-import type { Result, Results } from '../../judge/formats/suite-json.ts';
-import { getIdentity } from '../../judge/numbers/identity.ts';
-import {
-  getEarliestMs,
-  isOutageOngoing,
-  listNeverReached,
-  listValues,
-  type Measure,
-} from '../../judge/numbers/measures.ts';
-import { listMetrics } from '../../judge/numbers/metrics.ts';
-import { getRecoveryTime, type RecoveryStep } from '../../judge/numbers/repeats.ts';
+import type { Say } from '../../base/say.ts';
+import { withProgress } from '../../base/text/progress.ts';
+import { pluralize } from '../../base/text/words.ts';
+import type { Results } from '../../judge/formats/suite-json.ts';
 import { findSuiteFile, readResultList, readRun } from '../../judge/storage/read-results.ts';
 import { unlessDamaged } from '../../judge/storage/stored-file.ts';
+import { insertRuns, type RunOfNight } from './insert-runs.ts';
+
+/** Between two batches, the command can report its progress and be interrupted. */
+const foldersPerBatch = 20;
+
+interface Ingestion {
+  /** Gets the reason for each run or folder that cannot be read. */
+  reportSkipped: Say;
+  /** Gets the progress, if there are many new folders. */
+  say: Say;
+  signal: AbortSignal;
+  nights?: SuitesByFolder;
+}
 
 /**
- * Adds the runs that the database does not have yet. Reports and skips runs and folders that cannot be read.
+ * Adds the runs that the database does not have yet.
  * @param folders of suites
  */
 export async function ingestSuites(
   db: DuckDBConnection,
   folders: readonly string[],
-  say: (line: string) => void,
-  signal: AbortSignal,
-  nights = readNights(folders),
+  { reportSkipped, say, signal, nights = readNights(folders) }: Ingestion,
 ): Promise<void> {
+  signal.throwIfAborted();
   const known = new Set((await db.runAndReadAll('SELECT digest FROM suites')).getRowsJS().flat());
-  for (const folder of folders) {
-    signal.throwIfAborted();
-    // The suite.json of a folder changes with every new run.
-    const digest = createHash('sha256')
-      .update(readFileSync(findSuiteFile(folder)!))
-      .digest('hex');
-    if (known.has(digest)) continue;
-    // Reading a damaged list again throws the reason.
-    const suite = unlessDamaged(
-      () => nights.get(folder)?.listed ?? readResultList(folder),
-      ({ message }) => say(`skipped: ${message}`),
-    );
-    if (suite === undefined) continue;
-    const { results, errors } = readIntactRuns(folder, suite);
-    await insertRuns(db, { ...suite, results }, nights.get(folder)?.night ?? suite.startedAt);
-    // A folder with damaged runs is read again next time: they may be repaired by then.
-    if (errors.length === 0) await db.run('INSERT OR IGNORE INTO suites VALUES ($digest)', { digest });
-    // If no run can be read, one reason is enough.
-    else if (results.every(({ run }) => run === undefined)) say(`skipped: ${errors[0]}`);
-    else for (const error of errors) say(`skipped one run: ${error}`);
+  const added = folders
+    .map((folder) => ({ folder, digest: computeDigest(folder) }))
+    .filter(({ digest }) => !known.has(digest));
+  const complete = new Set<string>();
+  function* readBatch(batch: typeof added): Generator<RunOfNight> {
+    for (const { folder, digest } of batch) {
+      signal.throwIfAborted();
+      const { runs, isComplete } = readIntactRuns(folder, nights, reportSkipped);
+      // A folder with damaged runs is read again next time: they may be repaired by then.
+      if (isComplete) complete.add(digest);
+      yield* runs;
+    }
   }
+  const activity = `adding ${pluralize(added.length, 'folder')} of results to the database`;
+  await withProgress(added.length > foldersPerBatch ? say : () => {}, activity, async (setAmount) => {
+    for (let done = 0; done < added.length; done += foldersPerBatch) {
+      setAmount(`${done} of ${added.length}`);
+      await insertRuns(db, readBatch(added.slice(done, done + foldersPerBatch)));
+    }
+  });
+  if (complete.size > 0)
+    await db.run(`INSERT INTO suites VALUES ${Array.from(complete, () => '(?)').join()}`, [...complete]);
 }
 
-function readIntactRuns(folder: string, suite: Results): { results: Result[]; errors: string[] } {
+/** The suite.json of a folder changes with every new run. */
+const computeDigest = (folder: string): string => hash('sha256', readFileSync(findSuiteFile(folder)!));
+
+function readIntactRuns(
+  folder: string,
+  nights: SuitesByFolder,
+  reportSkipped: Say,
+): { runs: RunOfNight[]; isComplete: boolean } {
+  // Reading a damaged list again throws the reason.
+  const suite = unlessDamaged(
+    () => nights.get(folder)?.listed ?? readResultList(folder),
+    ({ message }) => reportSkipped(`skipped: ${message}`),
+  );
+  if (suite === undefined) return { runs: [], isComplete: false };
+  const night = nights.get(folder)?.night ?? suite.startedAt;
   const errors: string[] = [];
-  const results = suite.results.flatMap((result) => {
-    const read = unlessDamaged(
-      () => readRun(folder, result),
+  const runs = suite.results.flatMap((result) => {
+    const run = unlessDamaged(
+      () => readRun(folder, result).run,
       ({ message }) => errors.push(message),
     );
-    return read ?? [];
+    return run === undefined ? [] : { ...result, run, night, suite: suite.what };
   });
-  return { results, errors };
+  // If no run can be read, one reason is enough.
+  if (runs.length === 0 && errors.length > 0) reportSkipped(`skipped: ${errors[0]}`);
+  else for (const error of errors) reportSkipped(`skipped one run: ${error}`);
+  return { runs, isComplete: errors.length === 0 };
 }
 
 /** For each readable folder: when its night began, and the list of its runs. */
@@ -115,107 +136,4 @@ export function assignNights<T extends Suite>(suites: readonly T[]): Map<T, stri
     nights.set(each, night.start);
   }
   return nights;
-}
-
-/** The unique key of a run. */
-const key = ['started_at', 'experiment', 'mode', 'kafka_version', 'settings', 'seed', 'repeat'] as const;
-const hasKey = key.map((column) => `${column} = $${column}`).join(' AND ');
-const columns = [...key, 'night', 'suite', 'attempt', 'outcome', 'version', 'probe_timeout_ms'];
-const insert = `
-  INSERT INTO runs (${columns.join(', ')}) VALUES (${columns.map((column) => `$${column}`).join(', ')})
-  ON CONFLICT DO NOTHING RETURNING id`;
-
-/**
- * A merged suite has the start of its first part, so a known run can come again with an earlier night. The
- * latest night before the run is the right one; except for shards, whose night may begin earlier.
- */
-const correctNight = `
-  UPDATE runs SET night = $night, suite = $suite
-  WHERE ${hasKey} AND night < $night`;
-
-/** Databases of earlier versions do not have it. */
-const correctPatience = `
-  UPDATE runs SET probe_timeout_ms = $probe_timeout_ms
-  WHERE ${hasKey} AND probe_timeout_ms <> $probe_timeout_ms`;
-
-async function insertRuns(db: DuckDBConnection, { what, results }: Results, night: string): Promise<void> {
-  const suite = { night, suite: what };
-  const inserted = new Map<bigint, Run>();
-  for (const result of results) {
-    const { run, attempt } = result;
-    if (run === undefined) continue;
-    const runKey = keyOf(result, run);
-    const patience = { probe_timeout_ms: run.workload.probeTimeoutMs };
-    const rest = { attempt, outcome: run.outcome, version: run.harness.version, ...patience };
-    const [row] = (await db.runAndReadAll(insert, { ...runKey, ...suite, ...rest })).getRowsJS();
-    if (row === undefined) {
-      await db.run(correctNight, { ...runKey, ...suite });
-      await db.run(correctPatience, { ...runKey, ...patience });
-      // An earlier version may have stored the run with fewer measures.
-      const known = await db.runAndReadAll(`SELECT id FROM runs WHERE ${hasKey}`, runKey);
-      const id = known.getRowsJS()[0]![0] as bigint;
-      await db.run('DELETE FROM measures WHERE run_id = $id', { id });
-      inserted.set(id, run);
-    } else inserted.set(row[0] as bigint, run);
-  }
-  await insertMeasures(db, inserted);
-  await insertDeclarations(db, inserted);
-}
-
-/** The database outlives the folders, so it keeps what only a whole run can tell. */
-async function insertDeclarations(db: DuckDBConnection, runs: ReadonlyMap<bigint, Run>): Promise<void> {
-  const labels = new Map<string, string>();
-  for (const [id, run] of runs) {
-    await db.run('INSERT OR IGNORE INTO identities VALUES ($id, $identity)', {
-      id,
-      identity: JSON.stringify(getIdentity(run)),
-    });
-    for (const { measure, label } of listMetrics(run)) labels.set(measure, label);
-  }
-  if (labels.size === 0) return;
-  const rows = Array.from(labels, () => '(?, ?)').join();
-  await db.run(`INSERT OR IGNORE INTO labels VALUES ${rows}`, [...labels].flat());
-}
-
-async function insertMeasures(db: DuckDBConnection, runs: ReadonlyMap<bigint, Run>): Promise<void> {
-  const appender = await db.createAppender('measures');
-  for (const [id, run] of runs) {
-    const known = listValues(run).map((each) => ({ ...each, ongoing: isOutageOngoing(run, each.measure) }));
-    for (const { measure, value, ongoing } of [...known, ...listMissedEvents(run)]) {
-      appender.appendBigInt(id);
-      appender.appendVarchar(measure);
-      appender.appendDouble(value);
-      appender.appendBoolean(ongoing);
-      appender.endRow();
-    }
-  }
-  appender.closeSync();
-}
-
-/**
- * The events that a run waited for until its end. Without them, a cluster that never recovers would look
- * fast.
- */
-function listMissedEvents(run: Run): { measure: Measure; value: number; ongoing: boolean }[] {
-  return listNeverReached(run).flatMap((measure) => {
-    const { part, field } = splitMeasure(measure);
-    const isStep = part === 'recovery';
-    if (isStep && getRecoveryTime(run, field as RecoveryStep) === null) return [];
-    // A step of the recovery counts with the time for which the run waited. Infinity means never.
-    const waitedMs = isStep ? run.durationMs - run.faults[0]!.injectedAtMs : Infinity;
-    return { measure, value: Math.min(waitedMs, getEarliestMs(run, measure)), ongoing: true };
-  });
-}
-
-function keyOf({ n, set = [] }: Result, run: Run): Record<(typeof key)[number], string | number> {
-  const ofFeatures = askFeatures(run, ({ setting }, result, name) => setting && `${name}=${setting(result)}`);
-  return {
-    started_at: run.startedAt,
-    experiment: run.experiment,
-    mode: run.mode,
-    kafka_version: run.kafkaVersion,
-    settings: [...set, ...ofFeatures].join(' '),
-    seed: run.seed,
-    repeat: n,
-  };
 }

@@ -170,8 +170,8 @@ export function explainUnknownMeasure(text: string): string | undefined {
   return `there is no metric "${text}"; ${suggestNames(text, paths) || `${docsPath('reference/metrics.md')} lists all metrics`}`;
 }
 
-const listNames = (run: MeasuredRun): Measure[] =>
-  listMeasures().flatMap(({ path }) => insertNames(run, path) as Measure[]);
+const listNames = (run: MeasuredRun, measures = listMeasures()): Measure[] =>
+  measures.flatMap(({ path }) => insertNames(run, path) as Measure[]);
 
 /** Lists every measure that the run has a value of. Each spelling of an error has only its own count. */
 export function listValues(run: MeasuredRun): { measure: Measure; value: number }[] {
@@ -185,7 +185,8 @@ export function listValues(run: MeasuredRun): { measure: Measure; value: number 
 
 /** Lists every measure whose event should have come, but never did. */
 export function listNeverReached(run: MeasuredRun): Measure[] {
-  return listNames(run).filter((measure) => {
+  const awaited = listMeasures().filter(({ isAwaited }) => isAwaited);
+  return listNames(run, awaited).filter((measure) => {
     const { isOptional, needsFault } = getTraits(measure);
     if (isOptional || (needsFault && run.faults.length === 0)) return false;
     return getReportedValue(run, measure) === null && isNeverWhenNull(run, measure);
@@ -194,8 +195,8 @@ export function listNeverReached(run: MeasuredRun): Measure[] {
 
 /** Replaces `NAME` by each name that the run has there. */
 function insertNames(run: MeasuredRun, path: string): string[] {
+  if (!path.includes('.NAME')) return [path];
   const [parent, ...rest] = path.split('.NAME');
-  if (rest.length === 0) return [path];
   const names = Object.keys((read(run, parent!) ?? {}) as object);
   return names.flatMap((name) => insertNames(run, `${parent}.${name}${rest.join('.NAME')}`));
 }
@@ -204,8 +205,8 @@ function insertNames(run: MeasuredRun, path: string): string[] {
 function read(run: MeasuredRun, path: string, levelsUp = 0): unknown {
   const keys = splitPath(path);
   let value: unknown = run;
-  for (const key of keys.slice(0, keys.length - levelsUp))
-    value = (value as Record<string, unknown> | null | undefined)?.[key];
+  for (let i = 0; i < keys.length - levelsUp; i++)
+    value = (value as Record<string, unknown> | null | undefined)?.[keys[i]!];
   return value;
 }
 

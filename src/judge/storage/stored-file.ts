@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import type { z } from 'zod';
+import { z } from 'zod';
 import { translate } from '../../base/compatibility/formats.ts';
 import { UsageError } from '../../base/errors.ts';
 import { refuseNewer } from '../../base/format-version.ts';
+import { memoizeByObject } from '../../base/memoize.ts';
 import { maskData } from '../../base/secrets/mask-data.ts';
 
 /**
@@ -19,12 +20,22 @@ export function readStored<T extends z.ZodType>(
 ): z.output<T> {
   const stored = readJson(path);
   refuseNewer(path, (stored as { schema?: unknown } | null)?.schema, version);
-  const result = schema.safeParse(translate(stored));
+  const result = chooseParser(schema).safeParse(translate(stored));
   if (result.success) return mask(result.data);
   const { path: field, message } = result.error.issues[0]!;
   throw new UsageError(
     `${path} is damaged, or was written by an incompatible version: ${field.join('.')}: ${message}`,
   );
+}
+
+/** Compiling the schema of a run takes about as long as parsing this many files without it. */
+const compileAfter = 100;
+const getUse = memoizeByObject((schema: z.ZodType) => ({ count: 0, parser: schema }));
+
+function chooseParser<T extends z.ZodType>(schema: T): T {
+  const use = getUse(schema);
+  if (++use.count === compileAfter) use.parser = z.compile(schema);
+  return use.parser as T;
 }
 
 function readJson(path: string): unknown {

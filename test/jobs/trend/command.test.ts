@@ -56,6 +56,18 @@ test('is inconclusive if some results cannot be read', async () => {
   expect(said.join()).toContain(join(results, '23/suite.json'));
 });
 
+test('reports its progress if it has many new folders, and stores each run once', async () => {
+  // The last folder repeats the first, and is in another batch.
+  for (const [index, day] of [...Array.from({ length: 20 }, (_, i) => 10 + i), 10].entries())
+    writeNight(join(results, `${100 + index}`), day, resultsOf(day, [{}]));
+  expect(await call()).toBe(0);
+  expect(said[0]).toBe('adding 21 folders of results to the database');
+  const counts = 'SELECT count(*)::INTEGER, count(DISTINCT run_id)::INTEGER FROM measures';
+  expect(await ask(join(results, 'trend.duckdb'), `${counts} WHERE name = 'produce.longestMs'`)).toEqual([
+    [20, 20],
+  ]);
+});
+
 const notWorse = `Nothing got worse in 1 experiment.
   Compared the night of 2026-11-25 02:00 with those up to 2026-11-24 02:00.
 

@@ -214,7 +214,9 @@ test('changes nothing if the process is killed', async () => {
     const [results, file] = ${JSON.stringify([results, file])};
     await withDatabase(file, async (db) => {
       await prepareSchema(db, file);
-      await ingestSuites(db, findSuites(results), () => process.kill(process.pid, 'SIGKILL'), new AbortController().signal);
+      const ingestion = { reportSkipped: () => process.kill(process.pid, 'SIGKILL'), signal: new AbortController().signal };
+      await ingestSuites(db, findSuites(results).slice(0, 2), ingestion);
+      await ingestSuites(db, findSuites(results), ingestion);
     });`;
   expect(() =>
     execFileSync(process.execPath, ['--input-type=module', '-e', script], { stdio: 'ignore' }),

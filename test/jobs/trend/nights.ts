@@ -55,7 +55,11 @@ export async function ingestAll(folder: string, file: string): Promise<string[]>
   const skipped: string[] = [];
   await withDatabase(file, async (db) => {
     await prepareSchema(db, file);
-    await ingestSuites(db, findSuites(folder), (line) => skipped.push(line), new AbortController().signal);
+    await ingestSuites(db, findSuites(folder), {
+      reportSkipped: (line) => skipped.push(line),
+      say() {},
+      signal: new AbortController().signal,
+    });
   });
   return skipped;
 }

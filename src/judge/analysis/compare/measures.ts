@@ -1,3 +1,4 @@
+import { memoizeByObject } from '../../../base/memoize.ts';
 import type { Run } from '../../formats/run-json.ts';
 import {
   getComparableValue,
@@ -14,10 +15,13 @@ export type ComparedMeasure = Omit<Metric, 'measure'> & { measure: Measure | 'ou
 
 const failedRuns: ComparedMeasure = { measure: 'outcome', label: 'failed runs', unit: 'times' };
 
+/** A baseline compares each of its runs with many nights. */
+const getMetrics = memoizeByObject(listMetrics);
+
 /** @param earlier an error that only these runs have is compared, too */
 function collectMetrics(runs: readonly Run[], earlier: readonly Run[]): Metric[] {
-  const errors = earlier.flatMap((run) => listMetrics(run)).filter(({ role }) => role === 'error');
-  const all = [...runs.flatMap((run) => listMetrics(run)), ...errors];
+  const errors = earlier.flatMap(getMetrics).filter(({ role }) => role === 'error');
+  const all = [...runs.flatMap(getMetrics), ...errors];
   return [...new Map(all.map((metric) => [metric.measure, metric])).values()];
 }
 

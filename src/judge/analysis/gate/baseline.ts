@@ -97,7 +97,8 @@ const describeSetup = (result: Result): string =>
   JSON.stringify([getRepeatKey(result), getIdentity(result.run!), listSetup(result.run!)]);
 
 /** The configuration is the largest part of a run, and only the newest one is compared. */
-const dropConfiguration = ({ run, ...result }: Result): Result => ({
-  ...result,
-  run: { ...run!, cluster: { ...run!.cluster, effectiveConfig: {} } },
-});
+function dropConfiguration(result: Result): Result {
+  const { cluster } = result.run!;
+  if (Object.keys(cluster.effectiveConfig).length === 0) return result;
+  return { ...result, run: { ...result.run!, cluster: { ...cluster, effectiveConfig: {} } } };
+}
