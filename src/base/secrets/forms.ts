@@ -4,7 +4,7 @@
  */
 import { memoize } from '../memoize.ts';
 import { isHarmlessSetting } from './harmless-settings.ts';
-import { secretEnding } from './names.ts';
+import { secretEnding, tellingWord } from './names.ts';
 
 const { raw } = String;
 
@@ -33,6 +33,7 @@ const fieldValue = raw`(?<secret>[^\s'"\\]*[^\s'"\\}\]),;.])`;
 const addressPart = raw`(?<!password:)\d{1,5}(?![\w-])|[/:]|(?:SASL_)?(?:SSL|PLAINTEXT)\b`;
 /** How a sentence goes on after a colon: with a word, a number, or the name of a node or a setting. */
 const proseWord = raw`[(\[{]{0,3}(?:[a-z_.'-]*(?:-\d+)?|[\d.,]+)(?:[\s"=}\]),;:.]|$)`;
+const queryName = raw`[?&;](?:key|sig|pwd|[\w-]{0,20}signature)`;
 const sameCommand = raw`\b[^\n;|]{0,500}?\s`;
 const user = raw`[A-Za-z_][\w$#-]{0,63}`;
 const loginStart = raw`(?<![^\s='"])${user}`;
@@ -63,7 +64,7 @@ const formsInAnyCase = [
   raw`'[\w.-]{0,80}${secretEnding}=(?<secret>[^\s']+)(?='(?!\\))`,
   raw`${setting}=(?<secret>[^\s'"]+)`,
   // Assignments and options. JAAS has the password of each user in user_NAME.
-  raw`(?:${secretEnding}|[?&;](?:key|sig|pwd|[\w-]{0,20}signature))(?:\[\d+\])?(?:=| = )(?!${requestType}|> ?["'*])${word}`,
+  raw`(?:${secretEnding}|${queryName})(?:\[\d+\])?(?:=| = )(?!${requestType}|> ?["'*])${word}`,
   raw`\buser_[\w.-]{1,80}=(?=\\?")${word}`,
   raw`${option}[ \t]+(?:\\\n\s*)?(?!--)${word}`,
   // JSON, the maps of other languages, XML and HTTP headers.
@@ -117,8 +118,14 @@ const forms = [
   ...formsInExactCase.map((form) => new RegExp(form, 'g')),
 ];
 
+/** The forms with the name of a secret take long to compile and to run, and few texts have such a name. */
+const formsWithoutName = forms.filter(({ source }) => !source.includes(secretEnding));
+const hasName = new RegExp(`${tellingWord}|${queryName}`, 'i');
+
 /** Results repeat the same sentences in every run, and hardly any has a secret. */
-const hasForm = memoize((text) => forms.some((form) => text.search(form) >= 0));
+const hasForm = memoize((text) =>
+  (hasName.test(text) ? forms : formsWithoutName).some((form) => text.search(form) >= 0),
+);
 
 /** Of a shell, or of the template of a record. */
 const variable = /^(?:\\?")?(?:\$[({]|(?:\$[A-Za-z_]\w*|\{[a-z:]{2,9}\}?)(?:\\?")?$)/;

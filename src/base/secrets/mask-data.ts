@@ -104,6 +104,9 @@ function visitSettings(settings: object, role: string, visitor: Visitor): object
 
 function mapValues(object: object, map: (value: unknown, name: string) => unknown): object {
   const copy: Record<string, unknown> = { ...object };
-  for (const name of Object.keys(copy)) copy[name] = map(copy[name], name);
+  for (const name of Object.keys(copy)) {
+    // Most values of a result are numbers.
+    if (typeof copy[name] !== 'number') copy[name] = map(copy[name], name);
+  }
   return copy;
 }

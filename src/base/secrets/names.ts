@@ -3,7 +3,8 @@
 /** Stands in place of a secret. */
 export const placeholder = '***';
 
-const tellingWord = `(?:${[
+/** Each secret name has one of these words. The pattern needs the flag `i`. */
+export const tellingWord = `(?:${[
   'pass(?:words?|wd|phrase)|(?<!by|com)pass|[_.-](?:pwd?|pat|pin)',
   'secrets?(?:[_.-]id)?|tokens?|jwt|credentials?|creds|bearer|cookie',
   '(?:api|access|account|secret|private|license|master|encryption|signing|keystore)[.-]?key|key[_.]pem',
