@@ -2,13 +2,15 @@ import { EnvironmentError } from '../base/errors.ts';
 import type { Say } from '../base/say.ts';
 import type { DockerDriver } from '../drivers/docker/driver.ts';
 import { reachEngine } from '../drivers/docker/engine/engine.ts';
-import { findMissingAbilities } from '../drivers/docker/engine/traits.ts';
+import { dependsOnCgroups, findMissingAbilities } from '../drivers/docker/engine/traits.ts';
 import { prepareEnvironment } from '../drivers/docker/environment.ts';
 import { readDocumentedSettings } from '../drivers/docker/image-facts.ts';
 import { findPresentImage } from '../drivers/docker/images/kafka-image.ts';
 import type { MissingAbilities } from '../model/cluster/abilities/index.ts';
 import type { DocumentedSettings, SettingsOwner } from '../model/cluster/settings.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
+import { listClusterNeeds } from '../runner/participants/index.ts';
+import type { Planned } from '../runner/suite/plan.ts';
 
 export interface Surroundings {
   say: Say;
@@ -34,8 +36,13 @@ export async function readKafkaSettings(
   return image && (await readDocumentedSettings(docker, image, of));
 }
 
-/** For the plan of a suite, which skips what the engine cannot do. */
-export async function askEngineForLimits(): Promise<MissingAbilities | undefined> {
+/** What the engine cannot do to the containers that it boots. It is asked only if a run depends on that. */
+export async function askEngineForLimits(
+  planned: readonly Pick<Planned, 'experiment'>[],
+  { running }: WantedCluster,
+): Promise<MissingAbilities | undefined> {
+  const needs = planned.flatMap(({ experiment }) => listClusterNeeds(experiment));
+  if (running !== undefined || !needs.some((need) => dependsOnCgroups.includes(need))) return undefined;
   const docker = await findEngine();
   return await (docker && findMissingAbilities(docker).catch(() => undefined));
 }

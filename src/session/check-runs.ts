@@ -7,7 +7,7 @@ import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import { type ClusterFacts, refuseRun } from '../runner/experiment/refuse-run.ts';
 import { inspectParticipants, listClusterNeeds, listDeclarations } from '../runner/participants/index.ts';
 import type { Planned } from '../runner/suite/plan.ts';
-import { readKafkaSettings, type Surroundings } from './ask-engine.ts';
+import { askEngineForLimits, readKafkaSettings, type Surroundings } from './ask-engine.ts';
 import { tryFaults } from './try-engine.ts';
 
 export interface CheckedRuns {
@@ -58,8 +58,9 @@ export async function checkRuns(
     warnings.push(
       'not checked: whether the engine supports these faults, because that needs a running engine with the Toxiproxy image',
     );
+  const limits = await askEngineForLimits(planned, cluster);
   for (const { experiment } of planned) {
-    const unmet = explainUnmet(listClusterNeeds(experiment), missing);
+    const unmet = explainUnmet(listClusterNeeds(experiment), { ...limits, ...missing });
     if (unmet !== undefined) throw new UsageError(`${experiment.name} cannot run on this cluster: ${unmet}`);
   }
   const runs = planned.map((run, i) => (errors[i] ? { ...run, refusal: errors[i].message } : run));

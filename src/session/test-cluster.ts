@@ -8,7 +8,7 @@ import { formatSettings } from '../model/cluster/settings.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import type { Experiment } from '../runner/experiment/experiment.ts';
 import { listVersions } from '../runner/method.ts';
-import { askEngineForLimits, readKafkaSettings, type Surroundings } from './ask-engine.ts';
+import { readKafkaSettings, type Surroundings } from './ask-engine.ts';
 import { readClusterFlags } from './options/cluster.ts';
 import type { ClusterFlags } from './options/shared-options.ts';
 import type { Project } from './project/project.ts';
@@ -44,8 +44,7 @@ export async function chooseTestCluster(
   const needed: readonly Mode[] = isUpgrade ? ['zk'] : otherModes;
   if (cluster.isVersionOpen && needed.length > 0)
     cluster.kafkaVersion = chooseKafkaVersion([...cluster.modes, ...needed], cluster.image);
-  const complete = await addSetup(cluster, files, { ...surroundings, dryRun: flags.dryRun });
-  return { ...complete, missingOnEngine: await askEngineForLimits() };
+  return await addSetup(cluster, files, { ...surroundings, dryRun: flags.dryRun });
 }
 
 /**

@@ -17,7 +17,7 @@ import type { MissingAbilities } from '../model/cluster/abilities/index.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import { listClusterNeeds } from '../runner/participants/index.ts';
 import { type EquippedExperiment, type Planned, type PlanOptions, plan } from '../runner/suite/plan.ts';
-import type { Surroundings } from './ask-engine.ts';
+import { askEngineForLimits, type Surroundings } from './ask-engine.ts';
 
 /**
  * Plans as `plan` does, and also skips or refuses the experiments whose faults the engine cannot cause.
@@ -35,7 +35,8 @@ export async function planForEngine(
   } catch {
     // The second plan throws the same error, after it has said what it skips.
   }
-  const missingOnEngine = { ...cluster.missingOnEngine, ...(await tryFaults(draft, cluster, surroundings)) };
+  const ofKernel = await tryFaults(draft, cluster, surroundings);
+  const missingOnEngine = { ...(await askEngineForLimits(draft, cluster)), ...ofKernel };
   return plan(experiments, { ...cluster, missingOnEngine }, options);
 }
 

@@ -12,15 +12,19 @@ const engine = vi.hoisted(() => ({
   /** Results are remembered for each engine. */
   port: 0,
   hasImage: true,
+  canLimitCpus: true,
+  questions: 0,
   refusals: {} as Record<string, string>,
   failure: undefined as Error | { status: number; lines: string[] } | undefined,
   commands: [] as string[],
 }));
 
 vi.mock('../../src/drivers/docker/engine/engine.ts', () => ({
-  reachEngine: async () => ({
-    docker: { modem: { port: engine.port }, info: async () => ({ CpuCfsQuota: true, MemoryLimit: true }) },
-  }),
+  async reachEngine() {
+    engine.questions++;
+    const info = async () => ({ CpuCfsQuota: engine.canLimitCpus, MemoryLimit: true });
+    return { docker: { modem: { port: engine.port }, info } };
+  },
 }));
 vi.mock('../../src/drivers/docker/environment.ts', () => ({ prepareEnvironment: vi.fn() }));
 vi.mock('../../src/drivers/docker/images/toxiproxy-image.ts', () => ({
@@ -40,6 +44,8 @@ beforeEach(() => {
   Object.assign(engine, {
     port: engine.port + 1,
     hasImage: true,
+    canLimitCpus: true,
+    questions: 0,
     refusals: {},
     failure: undefined,
     commands: [],
@@ -73,6 +79,18 @@ test('an experiment that was named is refused with the same sentence', async () 
   await expect(checkRuns(plan(await load(['lossy-leader']), cluster), cluster, surroundings)).rejects.toThrow(
     `lossy-leader cannot run on this cluster: ${withoutNumgen}`,
   );
+});
+
+test('the engine is asked for its limits only if a run depends on them', async () => {
+  engine.canLimitCpus = false;
+  await planSuite(['kill-leader']);
+  expect(engine.questions).toBe(0);
+  expect((await planSuite(['starved-leader', 'kill-leader'])).skipped).toEqual({
+    'starved-leader': expect.stringContaining('cannot limit CPUs'),
+  });
+  await expect(
+    checkRuns(plan(await load(['starved-leader']), cluster), cluster, surroundings),
+  ).rejects.toThrow('cannot limit CPUs');
 });
 
 test('only slow lookups need the queue of the kernel', async () => {

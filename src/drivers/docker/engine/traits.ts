@@ -2,7 +2,7 @@
 import { availableParallelism, hostname } from 'node:os';
 import type Docker from 'dockerode';
 import { UsageError } from '../../../base/errors.ts';
-import type { MissingAbilities } from '../../../model/cluster/abilities/index.ts';
+import type { MissingAbilities, Need } from '../../../model/cluster/abilities/index.ts';
 import type { MachineSize } from '../../../model/cluster/driver.ts';
 
 /** Podman sends the event `die` too, but its filters call it `died`. */
@@ -23,6 +23,9 @@ export async function requireClosedNetworks(docker: Docker): Promise<void> {
       'Podman as root cannot keep the containers of a Compose project from connecting to your machine; use Docker or rootless Podman',
     );
 }
+
+/** What `findMissingAbilities` can find. */
+export const dependsOnCgroups: readonly Need[] = ['pausing', 'cpus', 'memory'];
 
 export async function findMissingAbilities(docker: Docker): Promise<MissingAbilities> {
   const { CgroupDriver, CpuCfsQuota, MemoryLimit } = await readInfo(docker);
