@@ -15,7 +15,7 @@ const toProject = ({ name, include, exclude, globalSetup, timeoutMs }: LiveSuite
     include,
     exclude,
     globalSetup,
-    setupFiles: [plainEnvironment, 'test/with-extensions.ts'],
+    setupFiles: [plainEnvironment, 'test/with-extensions.ts', 'test/with-kafkajs-fixes.ts'],
     // A cluster needs the machine to itself, and numbers are only worth something without a neighbour.
     fileParallelism: false,
     testTimeout: timeoutMs,
@@ -47,7 +47,7 @@ const neverMocked = [
   'features/(?![^/]+/(run/|compose/|risks/|(index|options|command|definition|library|matchers)\\.ts))',
   'jobs/[^/]+/(results.ts|checks/|pages/)',
   'reports/(?!write-reports)',
-  'base/(compatibility/|document/|errors|memoize|secrets/|text/)',
+  'base/(compatibility/|defer|document/|errors|memoize|secrets/|text/)',
 ].map(inSource);
 
 const unit = {

@@ -67,6 +67,26 @@ test('recommend finds a stored study', () => {
   expect(printed).toContain('broker.session.timeout.ms=9000');
 });
 
+test.each(['list', 'run kill-leader --dry-run', 'recommend --max-outage 15s'])(
+  '%s loads no library that only a cluster needs',
+  (command) => {
+    const printImports = `import { registerHooks } from 'node:module';
+      registerHooks({ resolve: (name, context, next) => (console.log('imports', name), next(name, context)) });`;
+    const hook = `data:text/javascript,${encodeURIComponent(printImports)}`;
+    const printed = run(
+      'node',
+      '--import',
+      hook,
+      'node_modules/kafka-chaos/dist/bin.js',
+      ...command.split(' '),
+    );
+    expect(printed).toMatch(/^imports zod$/m);
+    expect(
+      printed.match(/^imports (@platformatic|kafkajs|dockerode|testcontainers|hdr-histogram).*/gm),
+    ).toBeNull();
+  },
+);
+
 /** Programs of users, in a strict project that also checks the types of its packages. */
 const programs: Record<string, string> = {
   'boot and break': `const cluster = await startCluster({ mode: 'kraft', brokers: 3 });

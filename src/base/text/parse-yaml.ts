@@ -1,18 +1,7 @@
 /** Recognizes and parses the YAML that people keep. JSON is YAML, too. */
-import {
-  Composer,
-  type CST,
-  type Document,
-  isAlias,
-  isCollection,
-  isNode,
-  Lexer,
-  LineCounter,
-  Parser,
-  type ScalarTag,
-  visit,
-} from 'yaml';
+import type { CST, Document, LineCounter, ScalarTag } from 'yaml';
 import { UsageError } from '../errors.ts';
+import { yaml } from './yaml.ts';
 
 export interface YamlDocument {
   /**
@@ -100,9 +89,9 @@ export function parseYaml(written: string, { isYaml11 = false } = {}): YamlDocum
     (line) => /^[ -]*([\w.-]+:? *)?\u00a0/.test(line) && /^\s*(- )?[\w.-]+\s*:/.test(line),
   );
   if (spaceLine > 0) throw lineError(spaceLine, 'replace the no-break spaces with ordinary spaces');
-  const lineCounter = new LineCounter();
+  const lineCounter = new yaml.LineCounter();
   const lineAt = (offset = 0) => Math.max(lineCounter.linePos(offset).line, 1);
-  const composer = new Composer({
+  const composer = new yaml.Composer({
     schema: 'failsafe',
     customTags: [noValue, ...(isYaml11 ? yaml11Values : [])],
     merge: true,
@@ -118,7 +107,7 @@ export function parseYaml(written: string, { isYaml11 = false } = {}): YamlDocum
     throw lineError(lineAt(problem.offset), `this is not valid YAML: ${problem.reason}`);
   return documents
     .map((document): YamlDocument => {
-      const findNode = (path: readonly PropertyKey[]) => [document.getIn(path, true)].find(isNode);
+      const findNode = (path: readonly PropertyKey[]) => [document.getIn(path, true)].find(yaml.isNode);
       const findLine = (path: readonly PropertyKey[]): number =>
         findNode(path) !== undefined || path.length === 0
           ? lineAt(findNode(path)?.range?.[0])
@@ -131,9 +120,9 @@ export function parseYaml(written: string, { isYaml11 = false } = {}): YamlDocum
 
 /** @throws UsageError as soon as the nesting is too deep, because all later steps are recursive */
 function* parseTokens(text: string, lineCounter: LineCounter): Generator<CST.Token> {
-  const parser = new Parser(lineCounter.addNewLine);
+  const parser = new yaml.Parser(lineCounter.addNewLine);
   lineCounter.addNewLine(0);
-  for (const lexeme of new Lexer().lex(text)) {
+  for (const lexeme of new yaml.Lexer().lex(text)) {
     yield* parser.next(lexeme);
     if (parser.stack.length > maxDepth)
       throw lineError(
@@ -159,13 +148,14 @@ function findProblem(document: Document, text: string): { offset: number; reason
   }
   const anchors = new Set<string | undefined>();
   let problem: ReturnType<typeof findProblem>;
-  visit(document, {
+  yaml.visit(document, {
     Node(key, node) {
       const offset = node.range?.[0] ?? 0;
       anchors.add(node.anchor);
-      if ((isAlias(node) && !anchors.has(node.source)) || node.tag?.startsWith('!'))
+      if ((yaml.isAlias(node) && !anchors.has(node.source)) || node.tag?.startsWith('!'))
         problem ??= { offset, reason: needsQuotes };
-      if (key === 'key' && isCollection(node)) problem ??= { offset, reason: 'a key must be a single value' };
+      if (key === 'key' && yaml.isCollection(node))
+        problem ??= { offset, reason: 'a key must be a single value' };
     },
   });
   return problem;

@@ -1,4 +1,6 @@
 /** Measured values with their units, and their bounds. */
+
+import { once } from '../memoize.ts';
 import { formatRate } from './bytes.ts';
 import { formatDuration } from './words.ts';
 
@@ -12,11 +14,12 @@ export function formatQuantity(value: number, unit: Unit | undefined): string {
 }
 
 /** `toLocaleString` with options creates a new formatter for each number, which is slow. */
-const oneDecimal = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
-const threeDecimals = new Intl.NumberFormat('en', { maximumFractionDigits: 3 });
+const getOneDecimal = once(() => new Intl.NumberFormat('en', { maximumFractionDigits: 1 }));
+const getThreeDecimals = once(() => new Intl.NumberFormat('en', { maximumFractionDigits: 3 }));
 
 /** Small numbers are often shares, so they keep three decimals. */
-const grouped = (value: number) => (Math.abs(value) < 10 ? threeDecimals : oneDecimal).format(value);
+const grouped = (value: number) =>
+  (Math.abs(value) < 10 ? getThreeDecimals() : getOneDecimal()).format(value);
 
 /** "≥ 1000 and ≤ 22020": a bound as run.json has it. */
 export function boundOf({

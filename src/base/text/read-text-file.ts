@@ -4,8 +4,12 @@ import { isUtf8 } from 'node:buffer';
 import { closeSync, openSync, readSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { gunzipSync } from 'node:zlib';
-import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import { deferPackage } from '../defer.ts';
 import { UsageError } from '../errors.ts';
+
+const encodings = deferPackage<typeof import('@exodus/bytes/encoding-lite.js')>(
+  '@exodus/bytes/encoding-lite.js',
+);
 
 /** What files of other kinds begin with, one character for each byte. */
 const otherKinds: readonly (readonly [beginnings: readonly string[], advice: string])[] = [
@@ -68,7 +72,7 @@ export function readEncodedText(
   const other = otherKinds.find(([beginnings]) => beginnings.some((each) => start.startsWith(each)));
   if (other !== undefined) throw refuse(`this is ${other[1]}`);
   // As Java reads resource bundles. A byte-order mark overrides the encoding.
-  const text = legacyHookDecode(bytes, allowLatin1 && !isUtf8(bytes) ? 'latin1' : 'utf-8');
+  const text = encodings.legacyHookDecode(bytes, allowLatin1 && !isUtf8(bytes) ? 'latin1' : 'utf-8');
   // `cat` leaves byte-order marks in the middle.
   const content = stripVTControlCharacters(text.replaceAll('\ufeff', '').replaceAll(/\r\n?/g, '\n'));
   const binary = allowLatin1 ? controlCharacterInLatin1 : controlCharacter;

@@ -1,7 +1,6 @@
 /** `cluster.yaml`: a cluster that runs already, as `attach` writes it and as people edit it. */
 
 import { basename, dirname, relative, resolve } from 'node:path';
-import * as yaml from 'yaml';
 import { z } from 'zod';
 import { nameInErrors, UsageError } from '../../base/errors.ts';
 import { refuseNewer } from '../../base/format-version.ts';
@@ -9,6 +8,7 @@ import { rememberSecrets } from '../../base/secrets/mask-data.ts';
 import { parseData } from '../../base/text/parse-data.ts';
 import { isMap, parseYaml } from '../../base/text/parse-yaml.ts';
 import { readTextFile } from '../../base/text/read-text-file.ts';
+import { yaml } from '../../base/text/yaml.ts';
 import { splitAddress } from '../../model/cluster/access.ts';
 import { compareVersions, standingModes } from '../../model/cluster/mode.ts';
 import {

@@ -4,9 +4,9 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { parse } from 'yaml';
 import { UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
+import { yaml } from '../../base/text/yaml.ts';
 import { parseTarget } from '../../model/cluster/link-targets.ts';
 import { targetRoles } from '../../model/cluster/targets.ts';
 import { parseValue } from '../../runner/experiment/fault-parameters.ts';
@@ -50,7 +50,7 @@ function readJson(text: string): unknown {
   try {
     // The documentation writes targets as TypeScript does: without quotes. YAML only needs a space after each
     // colon.
-    return parse(text.replaceAll(/([{,]\s*\w+):/g, '$1: '));
+    return yaml.parse(text.replaceAll(/([{,]\s*\w+):/g, '$1: '));
   } catch (error) {
     throw new UsageError(`the target ${text} cannot be parsed: ${(error as Error).message}`);
   }

@@ -5,31 +5,47 @@
  */
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import kafkajs, { type ISocketFactory } from 'kafkajs';
-import Connection from 'kafkajs/src/network/connection.js';
+import type { ISocketFactory } from 'kafkajs';
+import type Connection from 'kafkajs/src/network/connection.js';
+import { requirePackage } from '../../base/defer.ts';
+import { once } from '../../base/memoize.ts';
 import { getBudget, type Permit } from '../requests/budget/broker-budget.ts';
+import { kafkajs } from '../requests/libraries.ts';
 
 const budgetedFactories = new WeakSet<ISocketFactory>();
 
 /** Applies the budget to the client that has this `socketFactory`. */
 export function applyBudget(sockets: ISocketFactory): ISocketFactory {
+  changeConnections();
   budgetedFactories.add(sockets);
   return sockets;
 }
 
-const { connect, send } = Connection.prototype;
 const connecting = new WeakMap<Connection, Promise<unknown>>();
 const permits = new WeakMap<Connection, Permit>();
 
-Connection.prototype.connect = function () {
-  if (!budgetedFactories.has(this.socketFactory) || this.isConnected()) return connect.call(this);
-  // kafkajs would open a socket for each caller.
-  return connecting.getOrInsertComputed(this, () =>
-    connectInTurn(this).finally(() => connecting.delete(this)),
-  );
-};
+const changeConnections = once(() => {
+  const { prototype } = requirePackage<typeof Connection>('kafkajs/src/network/connection.js');
+  const { connect, send } = prototype;
+  prototype.connect = function () {
+    if (!budgetedFactories.has(this.socketFactory) || this.isConnected()) return connect.call(this);
+    // kafkajs would open a socket for each caller.
+    return connecting.getOrInsertComputed(this, () =>
+      connectInTurn(this, connect).finally(() => connecting.delete(this)),
+    );
+  };
+  prototype.send = async function (request) {
+    if (!budgetedFactories.has(this.socketFactory)) return await send.call(this, request);
+    const waitMs = getBudget(this.broker).reserveRequest();
+    if (waitMs > 0) await sleep(waitMs);
+    const response = await send.call(this, request);
+    // kafkajs does not report the end of a login. It notes it right after the last response.
+    if (permits.has(this)) setImmediate(completeLogin, this);
+    return response;
+  };
+});
 
-async function connectInTurn(connection: Connection): Promise<void> {
+async function connectInTurn(connection: Connection, connect: Connection['connect']): Promise<void> {
   const { broker, connectionTimeout: timeoutMs } = connection;
   const abandon = () => connection.socket?.destroy(new Error('timeout'));
   const permit = await getBudget(broker)
@@ -50,16 +66,6 @@ async function connectInTurn(connection: Connection): Promise<void> {
   if (connection.sasl) permits.set(connection, permit);
   else permit.completeHandshake();
 }
-
-Connection.prototype.send = async function (request) {
-  if (!budgetedFactories.has(this.socketFactory)) return await send.call(this, request);
-  const waitMs = getBudget(this.broker).reserveRequest();
-  if (waitMs > 0) await sleep(waitMs);
-  const response = await send.call(this, request);
-  // kafkajs does not report the end of a login. It notes it right after the last response.
-  if (permits.has(this)) setImmediate(completeLogin, this);
-  return response;
-};
 
 function completeLogin(connection: Connection): void {
   if (!connection.isAuthenticated()) return;

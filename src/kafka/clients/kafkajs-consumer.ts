@@ -7,12 +7,12 @@
  * ms stops every partition for 250 ms: seen without any fault. Heartbeats (every three seconds) still wait in
  * the worker; kafkajs cannot avoid that.
  */
-import './kafkajs-fixes.ts';
-import { type Consumer, type EachBatchPayload, type ISocketFactory, Kafka, logLevel } from 'kafkajs';
+import type { Consumer, EachBatchPayload, ISocketFactory } from 'kafkajs';
 import { unlessAborted } from '../../base/promises.ts';
 import { kafkajsError } from '../requests/client-errors.ts';
 import { decodePayload } from '../requests/payload.ts';
 import { kafkajsAccess } from '../requests/security.ts';
+import { createKafkajsClient } from './kafkajs-fixes.ts';
 import { defaultMaxWaitMs, describeTimeout, kafkajsSettings } from './kafkajs-settings.ts';
 import type { ClientSettings, GroupReports, Reading, ReadOptions } from './library.ts';
 
@@ -43,10 +43,9 @@ const restartAfterMs = 1_000;
 export async function kafkajsConsumer(options: ConsumerOptions): Promise<Reading> {
   const { access, topic, groupId, readUncommitted, onDelivery, onPosition, onGroup } = options;
   const { client, own } = kafkajsSettings(options.settings ?? {});
-  const kafka = new Kafka({
+  const kafka = createKafkajsClient({
     clientId: groupId,
     ...kafkajsAccess(access),
-    logLevel: logLevel.NOTHING,
     ...(options.sockets !== undefined && { socketFactory: options.sockets }),
     ...client,
   });

@@ -11,31 +11,52 @@
  *   Now they pause.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { compressionsAlgorithmsByBitmask } from '@platformatic/kafka';
-import kafkajs from 'kafkajs';
-import Runner from 'kafkajs/src/consumer/runner.js';
-import RequestQueue from 'kafkajs/src/network/requestQueue/index.js';
+import type { Kafka, KafkaConfig } from 'kafkajs';
+import type Runner from 'kafkajs/src/consumer/runner.js';
+import type RequestQueue from 'kafkajs/src/network/requestQueue/index.js';
+import { requirePackage } from '../../base/defer.ts';
+import { once } from '../../base/memoize.ts';
+import { kafkajs, platformatic } from '../requests/libraries.ts';
 
-// Node does not find these two as named exports of kafkajs.
-const { CompressionCodecs, CompressionTypes } = kafkajs;
-for (const type of [CompressionTypes.Snappy, CompressionTypes.LZ4, CompressionTypes.ZSTD] as const) {
-  const { compressSync, decompressSync } = compressionsAlgorithmsByBitmask[type]!;
-  CompressionCodecs[type] = () => ({
-    compress: async ({ buffer }: { buffer: Buffer }) => compressSync(buffer),
-    decompress: async (bytes: Buffer) => decompressSync(bytes),
-  });
+/** Creates a client that has the fixes, and logs nothing. */
+export function createKafkajsClient(config: KafkaConfig): Kafka {
+  fixKafkajs();
+  return new kafkajs.Kafka({ logLevel: kafkajs.logLevel.NOTHING, ...config });
 }
 
-const check = RequestQueue.prototype.scheduleCheckPendingRequests;
+/** Changes all clients of this process. */
+export const fixKafkajs = once(() => {
+  addCodecs();
+  checkOnlyPendingRequests();
+  pauseStoppedFetchers();
+});
 
-RequestQueue.prototype.scheduleCheckPendingRequests = function (this: { pending: unknown[] }) {
-  if (this.pending.length > 0) check.call(this);
-};
+function addCodecs(): void {
+  const { CompressionCodecs, CompressionTypes } = kafkajs;
+  for (const type of [CompressionTypes.Snappy, CompressionTypes.LZ4, CompressionTypes.ZSTD] as const) {
+    const { compressSync, decompressSync } = platformatic.compressionsAlgorithmsByBitmask[type]!;
+    CompressionCodecs[type] = () => ({
+      compress: async ({ buffer }: { buffer: Buffer }) => compressSync(buffer),
+      decompress: async (bytes: Buffer) => decompressSync(bytes),
+    });
+  }
+}
 
-const fetch = Runner.prototype.fetch;
+function checkOnlyPendingRequests(): void {
+  const { prototype } = requirePackage<typeof RequestQueue>('kafkajs/src/network/requestQueue/index.js');
+  const check = prototype.scheduleCheckPendingRequests;
+  prototype.scheduleCheckPendingRequests = function (this: { pending: unknown[] }) {
+    if (this.pending.length > 0) check.call(this);
+  };
+}
+
 const pauseMs = 50;
 
-Runner.prototype.fetch = async function (this: { running: boolean }, nodeId: string) {
-  if (!this.running) await sleep(pauseMs);
-  return await fetch.call(this, nodeId);
-};
+function pauseStoppedFetchers(): void {
+  const { prototype } = requirePackage<typeof Runner>('kafkajs/src/consumer/runner.js');
+  const { fetch } = prototype;
+  prototype.fetch = async function (this: { running: boolean }, nodeId: string) {
+    if (!this.running) await sleep(pauseMs);
+    return await fetch.call(this, nodeId);
+  };
+}

@@ -8,30 +8,24 @@
  *   writing it, and the retry writes the first record twice.
  * - A record that waits 65.5 s for its turn is dropped (KafkaJSLockTimeout).
  */
-import './kafkajs-fixes.ts';
-import {
-  Kafka,
-  type Producer as KafkajsProducer,
-  logLevel,
-  Partitioners,
-  type RecordMetadata,
-  type Transaction,
-} from 'kafkajs';
+import type { Producer as KafkajsProducer, ProducerConfig, RecordMetadata, Transaction } from 'kafkajs';
 import { allSettledOrThrow } from '../../base/promises.ts';
 import type { Access } from '../../model/cluster/access.ts';
 import type { OperationError } from '../../model/history/entry.ts';
 import { type Attempt, failed, type Producer, sentTo } from '../requests/attempt.ts';
 import { kafkajsError } from '../requests/client-errors.ts';
+import { kafkajs } from '../requests/libraries.ts';
 import { encodePayload } from '../requests/payload.ts';
 import { type RequestLog, requestLog } from '../requests/request-log.ts';
 import { kafkajsAccess } from '../requests/security.ts';
+import { createKafkajsClient } from './kafkajs-fixes.ts';
 import { describeTimeout, kafkajsSettings } from './kafkajs-settings.ts';
 import type { ProducerOptions } from './library.ts';
 
-const producerOptions = {
+const getProducerOptions = (): ProducerConfig => ({
   allowAutoTopicCreation: false,
-  createPartitioner: Partitioners.DefaultPartitioner,
-};
+  createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
+});
 /** kafkajs's documentation requires this for idempotent producers. */
 const idempotentOptions = { idempotent: true, maxInFlightRequests: 1 };
 
@@ -42,14 +36,13 @@ export async function kafkajsApplication(options: ProducerOptions): Promise<Prod
   const { access, clientId, topic, acks, idempotent = false, settings = {} } = options;
   const { client, own } = kafkajsSettings(settings);
   const requests = requestLog();
-  const kafka = new Kafka({
+  const kafka = createKafkajsClient({
     clientId,
     ...kafkajsAccess(access),
-    logLevel: logLevel.NOTHING,
     socketFactory: requests.sockets,
     ...client,
   });
-  const producer = kafka.producer({ ...producerOptions, ...(idempotent && idempotentOptions), ...own });
+  const producer = kafka.producer({ ...getProducerOptions(), ...(idempotent && idempotentOptions), ...own });
   producer.on(producer.events.REQUEST_TIMEOUT, (event) => options.log?.(describeTimeout(event)));
   await producer.connect();
   return {
@@ -107,14 +100,13 @@ interface TransactionalOptions {
 export async function kafkajsTransactions(options: TransactionalOptions): Promise<TransactionalProducer> {
   const { access, topic, transactionalId, oneSend } = options;
   const requests = requestLog();
-  const kafka = new Kafka({
+  const kafka = createKafkajsClient({
     clientId: 'kafka-chaos-transactions',
     ...kafkajsAccess(access),
-    logLevel: logLevel.NOTHING,
     socketFactory: requests.sockets,
   });
   return await transactionalProducer({ topic, oneSend }, requests, async () => {
-    const producer = kafka.producer({ ...producerOptions, ...idempotentOptions, transactionalId });
+    const producer = kafka.producer({ ...getProducerOptions(), ...idempotentOptions, transactionalId });
     await producer.connect();
     return producer;
   });

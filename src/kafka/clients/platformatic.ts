@@ -3,16 +3,16 @@
  * and retries.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import {
-  type BaseOptions,
-  type ConsumeOptions,
-  Consumer,
-  type ConsumerOptions,
+import type {
+  BaseOptions,
+  ConsumeOptions,
+  ConsumerOptions,
   Producer as PlatformaticProducer,
 } from '@platformatic/kafka';
 import { unlessAborted } from '../../base/promises.ts';
 import { failed, type Producer, sentTo } from '../requests/attempt.ts';
 import { platformaticError } from '../requests/client-errors.ts';
+import { platformatic as library } from '../requests/libraries.ts';
 import { decodePayload, encodePayload } from '../requests/payload.ts';
 import { stopReauthenticationOnClose } from '../requests/reauthentication.ts';
 import { requestLog } from '../requests/request-log.ts';
@@ -57,7 +57,7 @@ function guardConnections({ connections }: Pick<PlatformaticProducer, 'connectio
 export async function platformaticApplication(options: ProducerOptions): Promise<Producer> {
   const { access, clientId, topic, acks, idempotent = false, settings = {} } = options;
   const requests = requestLog();
-  const producer = new PlatformaticProducer({
+  const producer = new library.Producer({
     clientId,
     bootstrapBrokers: [...access.bootstrapServers],
     ...platformaticSecurity(access),
@@ -134,7 +134,7 @@ const killed = Symbol('killed');
 async function readOnce(options: ReadOptions, onJoined: () => void, end: AbortSignal): Promise<void> {
   const { access, clientId, topic, groupId, readUncommitted, settings, onDelivery, onPosition, onGroup } =
     options;
-  const consumer = new Consumer({
+  const consumer = new library.Consumer({
     clientId,
     groupId,
     bootstrapBrokers: [...access.bootstrapServers],

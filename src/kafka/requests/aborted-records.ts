@@ -1,8 +1,10 @@
-import { Kafka, logLevel, type Message, Partitioners } from 'kafkajs';
+import type { Message } from 'kafkajs';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Access } from '../../model/cluster/access.ts';
+import { createKafkajsClient } from '../clients/kafkajs-fixes.ts';
 import { kafkajsError } from './client-errors.ts';
+import { kafkajs } from './libraries.ts';
 import { nameResources } from './own-resources.ts';
 import { kafkajsAccess } from './security.ts';
 
@@ -46,9 +48,8 @@ export async function writeAborted(
 }
 
 async function writeOnce(access: Access, transactionalId: string, records: Records): Promise<void> {
-  const kafka = new Kafka({
+  const kafka = createKafkajsClient({
     clientId: 'kafka-chaos',
-    logLevel: logLevel.NOTHING,
     connectionTimeout: 5_000,
     retry: { retries: 3, initialRetryTime: 100 },
     ...kafkajsAccess(access),
@@ -56,7 +57,7 @@ async function writeOnce(access: Access, transactionalId: string, records: Recor
   const producer = kafka.producer({
     transactionalId,
     transactionTimeout: 10_000,
-    createPartitioner: Partitioners.DefaultPartitioner,
+    createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
   });
   try {
     await producer.connect();

@@ -1,12 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import {
-  type Acl,
-  AclOperations,
-  AclPermissionTypes,
-  type Connection,
-  ResourcePatternTypes,
-  ResourceTypes,
-} from '@platformatic/kafka';
+import type { Acl, AclOperations, AclPermissionTypes, Connection, ResourceTypes } from '@platformatic/kafka';
 import type { Access } from '../../model/cluster/access.ts';
 import { errorCodes } from '../../model/cluster/broker-errors.ts';
 import { type AclRule, type ByName, formatAcl } from '../../model/cluster/description.ts';
@@ -14,9 +7,9 @@ import { type Admin, openAdmin } from './admin.ts';
 import { sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { fetchOffsets } from './group-offsets.ts';
+import { platformatic } from './libraries.ts';
 import { errorNamesOf, fetchMetadata, ifAllowed, type Request, sendWithRetries } from './request.ts';
 
-const { LITERAL, PREFIXED } = ResourcePatternTypes;
 type Operation = keyof typeof AclOperations;
 type Resource = keyof typeof ResourceTypes;
 
@@ -28,11 +21,11 @@ export const acl = (
 ): Acl => ({
   principal: `User:${principal}`,
   host,
-  resourceType: ResourceTypes[resource],
+  resourceType: platformatic.ResourceTypes[resource],
   resourceName,
-  resourcePatternType: isPrefix ? PREFIXED : LITERAL,
-  operation: AclOperations[operation],
-  permissionType: AclPermissionTypes[permission],
+  resourcePatternType: platformatic.ResourcePatternTypes[isPrefix ? 'PREFIXED' : 'LITERAL'],
+  operation: platformatic.AclOperations[operation],
+  permissionType: platformatic.AclPermissionTypes[permission],
 });
 
 /** What applications do with their own data. The cluster and its brokers are not among it. */
@@ -65,8 +58,8 @@ export async function listAllowed(access: Access, topic: string): Promise<Operat
       ? 0
       : found.topicAuthorizedOperations;
   });
-  return (Object.keys(AclOperations) as Operation[]).filter(
-    (operation) => bits === notReported || bits & (1 << AclOperations[operation]),
+  return (Object.keys(platformatic.AclOperations) as Operation[]).filter(
+    (operation) => bits === notReported || bits & (1 << platformatic.AclOperations[operation]),
   );
 }
 
@@ -102,20 +95,20 @@ async function changeAcls(admin: Admin, change: string, request: Request<unknown
   }
 }
 
-const anyAcl = {
-  resourceType: ResourceTypes.ANY,
+const matchAnyAcl = () => ({
+  resourceType: platformatic.ResourceTypes.ANY,
   resourceName: null,
-  resourcePatternType: ResourcePatternTypes.ANY,
+  resourcePatternType: platformatic.ResourcePatternTypes.ANY,
   principal: null,
   host: null,
-  operation: AclOperations.ANY,
-  permissionType: AclPermissionTypes.ANY,
-};
+  operation: platformatic.AclOperations.ANY,
+  permissionType: platformatic.AclPermissionTypes.ANY,
+});
 
 /** @returns the rules in the order of their texts; null if the cluster has no authorizer */
 export async function fetchAcls(connection: Connection): Promise<AclRule[] | null> {
   try {
-    const { resources } = await sendRequest(connection, 'DescribeAcls', anyAcl);
+    const { resources } = await sendRequest(connection, 'DescribeAcls', matchAnyAcl());
     return resources
       .flatMap(({ acls, ...resource }) => acls.map((each) => toAclRule({ ...resource, ...each })))
       .sort((a, b) => (formatAcl(a) < formatAcl(b) ? -1 : 1));
@@ -128,11 +121,11 @@ export async function fetchAcls(connection: Connection): Promise<AclRule[] | nul
 export const toAclRule = (acl: Acl): AclRule => ({
   principal: acl.principal,
   host: acl.host,
-  permission: acl.permissionType === AclPermissionTypes.DENY ? 'DENY' : 'ALLOW',
-  operation: nameIn(AclOperations, acl.operation),
-  resourceType: nameIn(ResourceTypes, acl.resourceType),
+  permission: acl.permissionType === platformatic.AclPermissionTypes.DENY ? 'DENY' : 'ALLOW',
+  operation: nameIn(platformatic.AclOperations, acl.operation),
+  resourceType: nameIn(platformatic.ResourceTypes, acl.resourceType),
   resourceName: acl.resourceName,
-  patternType: nameIn(ResourcePatternTypes, acl.resourcePatternType),
+  patternType: nameIn(platformatic.ResourcePatternTypes, acl.resourcePatternType),
 });
 
 /** The name of a value in one of the library's enumerations; an unknown value stays a number. */

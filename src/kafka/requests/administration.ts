@@ -1,9 +1,10 @@
-import { type Connection, ResponseError } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Mode } from '../../model/cluster/mode.ts';
 import type { Admin, PartitionState } from './admin.ts';
 import { sendRequest } from './apis.ts';
 import { findCoordinator } from './group-offsets.ts';
+import { platformatic } from './libraries.ts';
 import { metadataLog } from './quorum.ts';
 import {
   acceptOnRetry,
@@ -23,7 +24,7 @@ export async function activeController(admin: Admin, mode: Mode): Promise<number
     );
     return controller?.id ?? null;
   } catch (error) {
-    if (error instanceof ResponseError) throw error;
+    if (error instanceof platformatic.ResponseError) throw error;
     return null;
   }
 }
@@ -46,7 +47,7 @@ export async function describeController(
     return leaderId < 0 ? null : { id: leaderId, epoch: leaderEpoch };
   } catch (error) {
     const isTransient = errorNamesOf(error).every((name) => transientErrors.has(name));
-    if (error instanceof ResponseError && isTransient) return null;
+    if (error instanceof platformatic.ResponseError && isTransient) return null;
     throw error;
   }
 }

@@ -3,10 +3,11 @@
  * does not disturb the measurement.
  */
 
-import { type Connection, ResponseError, TimeoutError } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import type { Access } from '../../model/cluster/access.ts';
 import type { Priority } from './budget/broker-budget.ts';
 import { BudgetedConnection } from './budget/budgeted-connection.ts';
+import { platformatic } from './libraries.ts';
 import { isOpen, waitForReauthentication } from './reauthentication.ts';
 
 export type { Connection };
@@ -49,7 +50,8 @@ export function brokerConnections(
     } catch (error) {
       // After an error response from Kafka the connection is still good. After a timeout, it closes itself if
       // necessary.
-      if (!(error instanceof ResponseError || error instanceof TimeoutError)) connection.destroy();
+      if (!(error instanceof platformatic.ResponseError || error instanceof platformatic.TimeoutError))
+        connection.destroy();
       throw error;
     }
   };
@@ -64,7 +66,7 @@ export function brokerConnections(
           return await send(servers[preferred]!, request);
         } catch (error) {
           // A request that `close` has ended must not open the next connection.
-          if (error instanceof ResponseError || closings > closingsBefore) throw error;
+          if (error instanceof platformatic.ResponseError || closings > closingsBefore) throw error;
           lastError = error;
           preferred = (preferred + 1) % servers.length;
         }

@@ -1,6 +1,7 @@
 /** Translates errors of client libraries to Kafka's error names, or to own names without a response. */
-import { ProtocolError, protocolErrorsCodesById, ResponseError } from '@platformatic/kafka';
+
 import type { OperationError } from '../../model/history/entry.ts';
+import { platformatic } from './libraries.ts';
 
 type LibraryError = Error & {
   code?: number | string;
@@ -18,7 +19,8 @@ const kafkajsNames: Readonly<Record<string, string>> = {
   KafkaJSSASLAuthenticationError: 'SASL_AUTHENTICATION_FAILED',
 };
 
-export const nameErrorCode = (code: number): string => protocolErrorsCodesById[code] ?? `ERROR_${code}`;
+export const nameErrorCode = (code: number): string =>
+  platformatic.protocolErrorsCodesById[code] ?? `ERROR_${code}`;
 
 /** After its last retry kafkajs throws an error whose cause is the real one. */
 export function kafkajsError(thrown: unknown): OperationError {
@@ -26,7 +28,7 @@ export function kafkajsError(thrown: unknown): OperationError {
   if (cause instanceof Error) return kafkajsError(cause);
   // kafkajs uses outdated names, such as NOT_LEADER_FOR_PARTITION.
   if (type !== undefined && typeof code === 'number') {
-    return { name: protocolErrorsCodesById[code] ?? type, code };
+    return { name: platformatic.protocolErrorsCodesById[code] ?? type, code };
   }
   if (name === 'KafkaJSConnectionError')
     return { name: typeof code === 'string' ? code : 'CONNECTION_FAILED' };
@@ -39,7 +41,7 @@ export function kafkajsError(thrown: unknown): OperationError {
 export function platformaticError(thrown: Error): OperationError {
   const last = thrown instanceof AggregateError ? thrown.errors.at(-1) : undefined;
   if (last instanceof Error) return platformaticError(last);
-  if (thrown instanceof ProtocolError)
+  if (thrown instanceof platformatic.ProtocolError)
     return { name: thrown.apiId as string, code: thrown.apiCode as number };
   const { name, message, code, cause, hasStaleMetadata } = thrown as LibraryError;
   if (hasStaleMetadata === true) return { name: 'LEADER_UNKNOWN_TO_CLIENT' };
@@ -58,6 +60,6 @@ export function platformaticError(thrown: Error): OperationError {
  * response.
  */
 export function getResponse<Response>(error: unknown): Response {
-  if (!(error instanceof ResponseError) || error.response === undefined) throw error;
+  if (!(error instanceof platformatic.ResponseError) || error.response === undefined) throw error;
   return error.response as Response;
 }

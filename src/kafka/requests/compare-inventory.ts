@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { once } from '../../base/memoize.ts';
 import {
   type AclRule,
   type ByName,
@@ -140,7 +141,7 @@ export function formatValue(value: Value): string {
   return value === '' ? 'empty' : String(value);
 }
 
-const { compare: compareNames } = new Intl.Collator('en', { numeric: true });
+const getCollator = once(() => new Intl.Collator('en', { numeric: true }));
 
 /** It uses Maps, because a topic may be called `constructor`. */
 function findDifferences<T>(
@@ -150,6 +151,6 @@ function findDifferences<T>(
   const [was, is] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
   return [...new Set([...was.keys(), ...is.keys()])]
     .filter((name) => !isDeepStrictEqual(was.get(name), is.get(name)))
-    .sort(compareNames)
+    .sort(getCollator().compare)
     .map((name) => [name, was.get(name), is.get(name)]);
 }

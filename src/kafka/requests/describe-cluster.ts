@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Connection, ScramMechanisms } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import {
   type ByName,
   type ClusterDescription,
@@ -21,6 +21,7 @@ import { type Config, type ConfigResource, fetchConfigs, fetchTopicConfigs } fro
 import { fetchFeatures } from './features.ts';
 import { fetchOffsetsOfGroups, listGroups, requestCommit, sendToCoordinator } from './group-offsets.ts';
 import { findOtherService, findRelease } from './kafka-version.ts';
+import { platformatic } from './libraries.ts';
 import { fetchQuotas } from './quotas.ts';
 import {
   errorNamesOf,
@@ -335,7 +336,7 @@ async function fetchScramUsers(connection: Connection): Promise<Inventory['scram
   return Object.fromEntries(
     results.map(({ user, credentialInfos }) => {
       const iterations = credentialInfos.map((each) => [
-        nameIn(ScramMechanisms, each.mechanism),
+        nameIn(platformatic.ScramMechanisms, each.mechanism),
         each.iterations,
       ]);
       return [user, Object.fromEntries(iterations)];

@@ -3,14 +3,16 @@
  * 2), which @platformatic/kafka lacks. Schema: clients/src/main/resources/common/message/ElectLeaders*.json
  * in Kafka.
  */
-import { createAPI, type Reader, ResponseError, Writer } from '@platformatic/kafka';
+import type { Reader, Writer } from '@platformatic/kafka';
+import { defer } from '../../base/defer.ts';
+import { platformatic } from './libraries.ts';
 
 const preferred = 0;
 
 type Request = [topic: string, partition: number, timeoutMs: number];
 
 function createRequest(...[topic, partition, timeoutMs]: Request): Writer {
-  return Writer.create()
+  return platformatic.Writer.create()
     .appendInt8(preferred)
     .appendArray([topic], (writer) => {
       writer.appendString(topic).appendArray([partition], (w, each) => w.appendInt32(each), true, false);
@@ -33,7 +35,9 @@ function parseResponse(_: number, key: number, version: number, reader: Reader):
     });
   });
   reader.readTaggedFields();
-  if (Object.keys(errors).length > 0) throw new ResponseError(key, version, errors, {});
+  if (Object.keys(errors).length > 0) throw new platformatic.ResponseError(key, version, errors, {});
 }
 
-export const electLeadersV2 = { api: createAPI<Request, void>(43, 2, createRequest, parseResponse) };
+export const electLeadersV2 = defer(() => ({
+  api: platformatic.createAPI<Request, void>(43, 2, createRequest, parseResponse),
+}));

@@ -2,12 +2,14 @@
  * Lists the ids of the brokers that are registered but fenced: the DescribeCluster request in version 2
  * (KIP-1073, Kafka 4.0), which @platformatic/kafka lacks.
  */
-import { createAPI, type Reader, ResponseError, Writer } from '@platformatic/kafka';
+import type { Reader, Writer } from '@platformatic/kafka';
+import { defer } from '../../base/defer.ts';
+import { platformatic } from './libraries.ts';
 
 const brokerEndpoints = 1;
 
 function createRequest(): Writer {
-  return Writer.create()
+  return platformatic.Writer.create()
     .appendBoolean(false) // include_cluster_authorized_operations
     .appendInt8(brokerEndpoints)
     .appendBoolean(true) // include_fenced_brokers
@@ -29,8 +31,10 @@ function parseResponse(_: number, key: number, version: number, reader: Reader):
   });
   reader.readInt32(); // cluster_authorized_operations
   reader.readTaggedFields();
-  if (code !== 0) throw new ResponseError(key, version, { '/': [code, message] }, {});
+  if (code !== 0) throw new platformatic.ResponseError(key, version, { '/': [code, message] }, {});
   return brokers.flatMap(({ id, isFenced }) => (isFenced ? id : [])).sort((a, b) => a - b);
 }
 
-export const listFencedBrokersV2 = { api: createAPI<[], number[]>(60, 2, createRequest, parseResponse) };
+export const listFencedBrokersV2 = defer(() => ({
+  api: platformatic.createAPI<[], number[]>(60, 2, createRequest, parseResponse),
+}));

@@ -1,10 +1,10 @@
 /** The members of groups and their partitions, with the group protocols classic, consumer and streams. */
 import type { Connection } from '@platformatic/kafka';
-import kafkajs from 'kafkajs';
 import type { GroupMember } from '../../model/cluster/group-member.ts';
 import { namePartition } from '../../model/cluster/partitions.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import { getResponse } from './client-errors.ts';
+import { kafkajs } from './libraries.ts';
 import { errorNamesOf, ifOffered } from './request.ts';
 
 export interface GroupMembers {

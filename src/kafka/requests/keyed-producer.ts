@@ -1,11 +1,12 @@
 /** Sends records with keys and headers to several topics. Like the probe, it sends each record once. */
 
-import { type Connection, murmur2 } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import type { Access } from '../../model/cluster/access.ts';
 import { namePartition } from '../../model/cluster/partitions.ts';
 import { sendRequest } from './apis.ts';
 import { type Attempt, overBudget } from './attempt.ts';
 import { connectToLeaders, type Leaders } from './leaders.ts';
+import { platformatic } from './libraries.ts';
 import { retryRequest } from './request.ts';
 
 interface KeyedRecord {
@@ -32,7 +33,7 @@ const maxBatchBytes = 100_000;
 
 /** As the Java client chooses it. */
 export const partitionOfKey = (key: Buffer | string, partitions: number): number =>
-  (murmur2(key) & 0x7fffffff) % partitions;
+  (platformatic.murmur2(key) & 0x7fffffff) % partitions;
 
 /** @param topics the number of partitions, by topic */
 export async function openKeyedProducer(

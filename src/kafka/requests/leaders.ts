@@ -5,7 +5,7 @@
  * behind the one before, and the probe would measure its own queue.
  */
 
-import { type Connection, ResponseError } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import type { Access } from '../../model/cluster/access.ts';
@@ -16,6 +16,7 @@ import { type Attempt, failed, overBudget, type SentRequest } from './attempt.ts
 import type { BudgetedConnection } from './budget/budgeted-connection.ts';
 import { platformaticError } from './client-errors.ts';
 import { ConnectionPool, type PoolOptions } from './connection-pool.ts';
+import { platformatic } from './libraries.ts';
 import type { Source } from './log-requests.ts';
 import { mergeLeadership } from './merge-leadership.ts';
 import { getThrottleMs, ThrottledError, throttled, trackThrottling } from './throttling.ts';
@@ -85,7 +86,7 @@ export async function connectToLeaders(options: LeaderOptions): Promise<Leaders>
       throttling.mute(leader, connection, getThrottleMs(thrown));
       if (thrown instanceof ThrottledError) return throttled;
       const error = platformaticError(connection.failure ?? (thrown as Error));
-      const answer = thrown instanceof ResponseError && { answer: error.name };
+      const answer = thrown instanceof platformatic.ResponseError && { answer: error.name };
       return failed(error, [{ server: leader.server, ...answer }]);
     }
   };

@@ -2,18 +2,20 @@
  * Old versions of two requests about groups, which need further requests to give the response of the newer
  * versions.
  */
-import { ResponseError } from '@platformatic/kafka';
-import * as kafka from '@platformatic/kafka/apis';
+
+import type * as kafka from '@platformatic/kafka/apis';
+import { defer } from '../../base/defer.ts';
 import { getResponse } from './client-errors.ts';
+import { codecs, platformatic } from './libraries.ts';
 
 /**
  * Before Kafka 2.6, only DescribeGroups has the state of a group. It is empty for a group that the login may
  * not describe.
  */
 const listGroups: typeof kafka.listGroupsV4.api.async = async (connection, wantedStates) => {
-  const listed = await kafka.listGroupsV1.api.async(connection, [], []);
+  const listed = await codecs.listGroupsV1.api.async(connection, [], []);
   const ids = listed.groups.map(({ groupId }) => groupId);
-  const described = await kafka.describeGroupsV1.api
+  const described = await codecs.describeGroupsV1.api
     .async(connection, ids, false)
     .catch(getResponse<kafka.describeGroupsV1.DescribeGroupsResponse>);
   const states = new Map(described.groups.map(({ groupId, groupState }) => [groupId, groupState]));
@@ -45,14 +47,15 @@ const fetchEachGroup =
       ];
       return codes.filter((code) => code !== 0).map((code) => [groupId, [code, null]]);
     });
-    if (errors.length > 0) throw new ResponseError(key, version, Object.fromEntries(errors), response);
+    if (errors.length > 0)
+      throw new platformatic.ResponseError(key, version, Object.fromEntries(errors), response);
     return response;
   };
 
-export const listGroupsV1 = { api: { ...kafka.listGroupsV1.api, async: listGroups } };
-export const offsetFetchV3 = {
-  api: { ...kafka.offsetFetchV3.api, async: fetchEachGroup(kafka.offsetFetchV3.api) },
-};
-export const offsetFetchV5 = {
-  api: { ...kafka.offsetFetchV5.api, async: fetchEachGroup(kafka.offsetFetchV5.api) },
-};
+export const listGroupsV1 = defer(() => ({ api: { ...codecs.listGroupsV1.api, async: listGroups } }));
+export const offsetFetchV3 = defer(() => ({
+  api: { ...codecs.offsetFetchV3.api, async: fetchEachGroup(codecs.offsetFetchV3.api) },
+}));
+export const offsetFetchV5 = defer(() => ({
+  api: { ...codecs.offsetFetchV5.api, async: fetchEachGroup(codecs.offsetFetchV5.api) },
+}));

@@ -3,8 +3,10 @@
  * at once and checks no checksum, so one damaged batch would hide all others. Schema:
  * clients/src/main/resources/common/message/Fetch*.json in Kafka.
  */
-import { createAPI, type Reader, ResponseError } from '@platformatic/kafka';
-import { fetchV4, fetchV11, fetchV13 } from '@platformatic/kafka/apis';
+import type { Reader } from '@platformatic/kafka';
+import type { fetchV4, fetchV11, fetchV13 } from '@platformatic/kafka/apis';
+import { defer } from '../../base/defer.ts';
+import { codecs, platformatic } from './libraries.ts';
 import type { AbortedTransaction } from './record-batches.ts';
 import { ThrottledError } from './throttling.ts';
 
@@ -49,7 +51,7 @@ function parseResponse(_: number, key: number, version: number, reader: Reader):
       return { highWatermark, abortedTransactions, bytes: reader.readBytes(isCompact) };
     });
   });
-  if (Object.keys(errors).length > 0) throw new ResponseError(key, version, errors, pages);
+  if (Object.keys(errors).length > 0) throw new platformatic.ResponseError(key, version, errors, pages);
   if (pages.length === 0 && throttleMs > 0) throw new ThrottledError(throttleMs);
   return pages.flat();
 }
@@ -60,7 +62,7 @@ function keepBytes({
 }: typeof fetchV4 | typeof fetchV11 | typeof fetchV13) {
   const hasTags = isFlexible(version);
   return {
-    api: createAPI<fetchV13.FetchRequest, FetchedPage[]>(
+    api: platformatic.createAPI<fetchV13.FetchRequest, FetchedPage[]>(
       key,
       version,
       createRequest,
@@ -71,6 +73,6 @@ function keepBytes({
   };
 }
 
-export const rawFetchV13 = keepBytes(fetchV13);
-export const rawFetchV11 = keepBytes(fetchV11);
-export const rawFetchV4 = keepBytes(fetchV4);
+export const rawFetchV13 = defer(() => keepBytes(codecs.fetchV13));
+export const rawFetchV11 = defer(() => keepBytes(codecs.fetchV11));
+export const rawFetchV4 = defer(() => keepBytes(codecs.fetchV4));

@@ -3,14 +3,16 @@
  * which the load cannot afford.
  */
 import { randomBytes } from 'node:crypto';
-import { crc32c, createAPI, createRecord, Writer } from '@platformatic/kafka';
-import { produceV3, produceV7 } from '@platformatic/kafka/apis';
+import type { Writer } from '@platformatic/kafka';
+import type { produceV3, produceV7 } from '@platformatic/kafka/apis';
+import { defer } from '../../base/defer.ts';
+import { codecs, platformatic } from './libraries.ts';
 
 const allReplicas = -1;
 
 /** Versions 3 to 8 have the same request. */
 function createRequest(topic: string, partition: number, batch: Buffer, timeoutMs: number): Writer {
-  return Writer.create()
+  return platformatic.Writer.create()
     .appendString(null, false) // transactional_id
     .appendInt16(allReplicas)
     .appendInt32(timeoutMs)
@@ -24,7 +26,7 @@ function createRequest(topic: string, partition: number, batch: Buffer, timeoutM
 function takeBatch({ api: { key, version }, parseResponse }: typeof produceV3 | typeof produceV7) {
   type Request = Parameters<typeof createRequest>;
   return {
-    api: createAPI<Request, produceV7.ProduceResponse>(
+    api: platformatic.createAPI<Request, produceV7.ProduceResponse>(
       key,
       version,
       createRequest,
@@ -35,8 +37,8 @@ function takeBatch({ api: { key, version }, parseResponse }: typeof produceV3 | 
   };
 }
 
-export const rawProduceV7 = takeBatch(produceV7);
-export const rawProduceV3 = takeBatch(produceV3);
+export const rawProduceV7 = defer(() => takeBatch(codecs.produceV7));
+export const rawProduceV3 = defer(() => takeBatch(codecs.produceV3));
 
 /** Below the default of `message.max.bytes`. */
 const maxBatchBytes = 1_000_000;
@@ -60,7 +62,8 @@ export function createBatchEncoder(valueBytes: number): BatchEncoder {
   const records = Array.from(
     { length: maxRecords },
     (_, offset) =>
-      createRecord({ topic: '', value: randomBytes(valueBytes), timestamp: 0n }, offset, 0n).buffer,
+      platformatic.createRecord({ topic: '', value: randomBytes(valueBytes), timestamp: 0n }, offset, 0n)
+        .buffer,
   );
   const bytes = Buffer.concat(records);
   const ends = [0];
@@ -69,7 +72,7 @@ export function createBatchEncoder(valueBytes: number): BatchEncoder {
     maxRecords,
     encode(count) {
       const now = BigInt(Date.now());
-      const afterLength = Writer.create()
+      const afterLength = platformatic.Writer.create()
         .appendInt32(-1) // partition_leader_epoch
         .appendInt8(2) // magic
         .appendInt32(0) // crc
@@ -81,11 +84,11 @@ export function createBatchEncoder(valueBytes: number): BatchEncoder {
         .appendInt16(-1) // producer_epoch
         .appendInt32(-1) // base_sequence
         .appendInt32(count).buffer;
-      const start = Writer.create()
+      const start = platformatic.Writer.create()
         .appendInt64(0n)
         .appendInt32(afterLength.length + ends[count]!).buffer;
       const batch = Buffer.concat([start, afterLength, bytes.subarray(0, ends[count])]);
-      batch.writeUInt32BE(crc32c(batch.subarray(attributesAt)), checksumAt);
+      batch.writeUInt32BE(platformatic.crc32c(batch.subarray(attributesAt)), checksumAt);
       return batch;
     },
   };

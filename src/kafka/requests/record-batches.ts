@@ -6,14 +6,8 @@
  * covers a batch from its attributes on.
  */
 import { crc32 } from 'node:zlib';
-import {
-  compressionsAlgorithmsByBitmask,
-  crc32c,
-  IS_COMPRESSED,
-  IS_CONTROL,
-  IS_TRANSACTIONAL,
-  Reader,
-} from '@platformatic/kafka';
+import type { Reader } from '@platformatic/kafka';
+import { platformatic } from './libraries.ts';
 
 export interface RecordBatch {
   firstOffset: number;
@@ -120,7 +114,7 @@ export function findRecord(bytes: Buffer, offset: number): 'found' | 'damaged' |
 function readBatch(bytes: Buffer, firstOffset: number): RecordBatch {
   const attributes = bytes.readInt16BE(at.attributes);
   const lastOffsetDelta = bytes.readInt32BE(at.lastOffsetDelta);
-  const isDamaged = crc32c(bytes.subarray(at.attributes)) !== bytes.readUInt32BE(at.checksum);
+  const isDamaged = platformatic.crc32c(bytes.subarray(at.attributes)) !== bytes.readUInt32BE(at.checksum);
   const records = parseRecords(bytes, attributes, firstOffset);
   // A producer writes a record for each offset. Compaction removes some, but keeps the last offset delta.
   const isPlausible = !isDamaged || lastOffsetDelta === bytes.readInt32BE(at.recordCount) - 1;
@@ -129,8 +123,8 @@ function readBatch(bytes: Buffer, firstOffset: number): RecordBatch {
     lastOffset: firstOffset + (isPlausible ? Math.max(0, lastOffsetDelta) : 0),
     leaderEpoch: bytes.readInt32BE(at.leaderEpoch),
     producerId: bytes.readBigInt64BE(at.producerId),
-    isTransactional: (attributes & IS_TRANSACTIONAL) !== 0,
-    isControl: (attributes & IS_CONTROL) !== 0,
+    isTransactional: (attributes & platformatic.IS_TRANSACTIONAL) !== 0,
+    isControl: (attributes & platformatic.IS_CONTROL) !== 0,
     isDamaged: isDamaged || records === undefined,
     records: records ?? [],
   };
@@ -139,7 +133,7 @@ function readBatch(bytes: Buffer, firstOffset: number): RecordBatch {
 /** @returns undefined if the bytes do not hold exactly the number of records in the header */
 function parseRecords(bytes: Buffer, attributes: number, firstOffset: number): RawRecord[] | undefined {
   const count = bytes.readInt32BE(at.recordCount);
-  const compression = attributes & IS_COMPRESSED;
+  const compression = attributes & platformatic.IS_COMPRESSED;
   try {
     const data = bytes.subarray(at.records);
     return readRecords(compression === 0 ? data : decompress(data, compression), count, firstOffset);
@@ -149,12 +143,12 @@ function parseRecords(bytes: Buffer, attributes: number, firstOffset: number): R
 }
 
 const decompress = (bytes: Buffer, compression: number) =>
-  compressionsAlgorithmsByBitmask[compression]!.decompressSync(bytes);
+  platformatic.compressionsAlgorithmsByBitmask[compression]!.decompressSync(bytes);
 
 /** The library's own function does not notice damage, and may then read without end. */
 function readRecords(bytes: Buffer, count: number, firstOffset: number): RawRecord[] {
   const records: RawRecord[] = [];
-  const reader = Reader.from(bytes);
+  const reader = platformatic.Reader.from(bytes);
   for (let i = 0; i < count; i++) {
     const length = reader.readVarInt();
     const end = reader.position + length;
@@ -198,7 +192,7 @@ function readOldBatch(bytes: Buffer, lastOffset: number): RecordBatch {
 
 function readMessages(bytes: Buffer): RawRecord[] {
   const records: RawRecord[] = [];
-  const reader = Reader.from(bytes);
+  const reader = platformatic.Reader.from(bytes);
   while (reader.remaining > 0) {
     const offset = Number(reader.readInt64());
     const length = reader.readInt32();
@@ -206,7 +200,7 @@ function readMessages(bytes: Buffer): RawRecord[] {
     const checksum = reader.readUnsignedInt32();
     if (crc32(bytes.subarray(reader.position, end)) !== checksum) throw new RangeError('wrong checksum');
     const magic = reader.readInt8();
-    const compression = reader.readInt8() & IS_COMPRESSED;
+    const compression = reader.readInt8() & platformatic.IS_COMPRESSED;
     if (magic === 1) reader.readInt64(); // timestamp
     const key = reader.readBytes(false);
     const value = reader.readBytes(false);

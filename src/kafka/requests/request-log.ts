@@ -6,21 +6,10 @@
  * several attempts. So "connection refused" does not prove that nothing was sent.
  */
 import type { Socket } from 'node:net';
-import { protocolErrorsCodesById, Reader } from '@platformatic/kafka';
-import {
-  produceV3,
-  produceV4,
-  produceV5,
-  produceV6,
-  produceV7,
-  produceV8,
-  produceV9,
-  produceV10,
-  produceV11,
-} from '@platformatic/kafka/apis';
 import type { ISocketFactory } from 'kafkajs';
 import type { SentRequest } from './attempt.ts';
 import { getResponse } from './client-errors.ts';
+import { codecs, platformatic } from './libraries.ts';
 import { findPayloads } from './payload.ts';
 import { openSocket } from './security.ts';
 
@@ -112,27 +101,23 @@ function splitResponses(onResponse: (response: Buffer) => void): (chunk: Buffer)
   };
 }
 
-/** By version of the request. */
-export const parsers = new Map(
-  [produceV3, produceV4, produceV5, produceV6, produceV7, produceV8, produceV9, produceV10, produceV11].map(
-    ({ api, parseResponse }) => [api.version, parseResponse],
-  ),
-);
+export const produceVersions = [3, 4, 5, 6, 7, 8, 9, 10, 11] as const;
 /** From this version on, (empty) tagged fields follow the correlation id. */
 const firstFlexibleVersion = 9;
 
 /** Error names by partition. All clients write to a single topic. */
 function parseErrors(response: Buffer, apiVersion: number): Map<number, string> {
-  const parse = parsers.get(apiVersion);
-  if (parse === undefined) throw new Error(`produce requests of version ${apiVersion} are not supported`);
+  const version = produceVersions.find((each) => each === apiVersion);
+  if (version === undefined) throw new Error(`produce requests of version ${apiVersion} are not supported`);
+  const parse = codecs[`produceV${version}`].parseResponse;
   const headerBytes = apiVersion < firstFlexibleVersion ? 4 : 5;
-  const reader = Reader.from(response.subarray(headerBytes));
+  const reader = platformatic.Reader.from(response.subarray(headerBytes));
   const { responses } = parseOrCatch(() => parse(0, produceApiKey, apiVersion, reader));
   return new Map(
     responses.flatMap(({ partitionResponses }) =>
       partitionResponses.map(({ index, errorCode }) => [
         index,
-        protocolErrorsCodesById[errorCode] ?? 'UNKNOWN',
+        platformatic.protocolErrorsCodesById[errorCode] ?? 'UNKNOWN',
       ]),
     ),
   );

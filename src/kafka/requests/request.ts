@@ -1,9 +1,10 @@
-import { type Connection, ResponseError } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
 import pRetry from 'p-retry';
 import { EnvironmentError } from '../../base/errors.ts';
 import { type ResponseOf, sendRequest } from './apis.ts';
 import type { BrokerConnections } from './broker-connections.ts';
 import { getResponse } from './client-errors.ts';
+import { platformatic } from './libraries.ts';
 
 export type Request<T> = (connection: Connection) => Promise<T>;
 
@@ -136,13 +137,13 @@ export const formatServer = ({ host, port }: { host: string; port: number }): st
 
 /** Kafka's names of the errors in a response; none if there was no response. */
 export function errorNamesOf(error: unknown): string[] {
-  if (!(error instanceof ResponseError)) return [];
+  if (!(error instanceof platformatic.ResponseError)) return [];
   return error.errors.map((each: Error & { apiId?: string }) => each.apiId ?? each.message);
 }
 
 /** Kafka's names of the errors, each with the broker's own message. */
 export function describeError(error: Error): string {
-  if (!(error instanceof ResponseError)) return error.message;
+  if (!(error instanceof platformatic.ResponseError)) return error.message;
   const messages = error.errors.map(
     (each: Error & { serverErrorMessage?: string | null }) => each.serverErrorMessage,
   );

@@ -1,9 +1,9 @@
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
-import { ScramMechanisms } from '@platformatic/kafka';
 import type { Access, Login } from '../../model/cluster/access.ts';
 import { type Admin, openAdmin } from './admin.ts';
 import { sendRequest } from './apis.ts';
 import { platformaticError } from './client-errors.ts';
+import { platformatic } from './libraries.ts';
 import { sendWithRetries } from './request.ts';
 
 /** The least that Kafka accepts. */
@@ -19,7 +19,10 @@ export function saltPassword({ mechanism, password }: Login) {
 /** Creates the user, or changes the password. Kafka gets the salted password only. */
 export async function setScramPassword(admin: Admin, login: Login): Promise<void> {
   const { hash, ...salted } = saltPassword(login);
-  const mechanism = hash === 'sha256' ? ScramMechanisms.SCRAM_SHA_256 : ScramMechanisms.SCRAM_SHA_512;
+  const mechanism =
+    hash === 'sha256'
+      ? platformatic.ScramMechanisms.SCRAM_SHA_256
+      : platformatic.ScramMechanisms.SCRAM_SHA_512;
   const user = { name: login.username, mechanism, ...salted };
   await sendWithRetries(
     admin.connections,

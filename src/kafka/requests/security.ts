@@ -1,11 +1,12 @@
 /** TLS and login as each client library wants them. */
 import { isIP, connect as openTcp, type Socket } from 'node:net';
 import { connect as openTls } from 'node:tls';
-import { type ConnectionOptions, saslOAuthBearer } from '@platformatic/kafka';
+import type { ConnectionOptions } from '@platformatic/kafka';
 import type { ISocketFactory, KafkaConfig, SASLOptions } from 'kafkajs';
 import type { Access } from '../../model/cluster/access.ts';
 import { tlsOptions } from '../../model/cluster/tls-options.ts';
 import type { TokenLogin } from '../../model/cluster/token-login.ts';
+import { platformatic } from './libraries.ts';
 
 /**
  * The library sends the host name of each connection as the server name (SNI), unless it is an IP address.
@@ -32,7 +33,7 @@ function platformaticTokenLogin({
   return {
     mechanism: 'OAUTHBEARER',
     authenticate(_mechanism, connection, send, _username, _password, _token, done) {
-      saslOAuthBearer.authenticate(send, connection, getToken, extensions, (error, response) => {
+      platformatic.saslOAuthBearer.authenticate(send, connection, getToken, extensions, (error, response) => {
         if (response !== undefined && response.sessionLifetimeMs > longestSessionMs)
           response.sessionLifetimeMs = longestSessionMs;
         done(error, response);

@@ -3,7 +3,9 @@
  * 4.2), which @platformatic/kafka lacks.
  * Schema: clients/src/main/resources/common/message/DescribeShareGroupOffsets*.json in Kafka.
  */
-import { createAPI, type Reader, Writer } from '@platformatic/kafka';
+import type { Reader, Writer } from '@platformatic/kafka';
+import { defer } from '../../base/defer.ts';
+import { platformatic } from './libraries.ts';
 
 export interface ShareOffset {
   group: string;
@@ -18,7 +20,7 @@ export interface ShareOffset {
 const allTopics = null;
 
 function createRequest(groups: string[]): Writer {
-  return Writer.create()
+  return platformatic.Writer.create()
     .appendArray(groups, (writer, group) => writer.appendString(group).appendArray(allTopics, () => {}))
     .appendTaggedFields();
 }
@@ -50,6 +52,6 @@ function parseResponse(_id: number, _key: number, _version: number, reader: Read
   return found;
 }
 
-export const describeShareGroupOffsetsV1 = {
-  api: createAPI<[groups: string[]], ShareOffset[]>(90, 1, createRequest, parseResponse),
-};
+export const describeShareGroupOffsetsV1 = defer(() => ({
+  api: platformatic.createAPI<[groups: string[]], ShareOffset[]>(90, 1, createRequest, parseResponse),
+}));

@@ -1,6 +1,7 @@
 /** The metadata of this moment, as the answers that a broker would give in each version of the request. */
-import { Writer } from '@platformatic/kafka';
+
 import type { metadataV12 } from '@platformatic/kafka/apis';
+import { platformatic } from './libraries.ts';
 
 type Metadata = metadataV12.MetadataResponse;
 
@@ -16,7 +17,7 @@ export const encodeMetadata = (metadata: Metadata): Record<number, string> =>
 
 function encode({ brokers, clusterId, controllerId, topics }: Metadata, version: number): Buffer {
   const isFlexible = version >= 9;
-  const writer = Writer.create();
+  const writer = platformatic.Writer.create();
   const text = (value: string | null | undefined) => writer.appendString(value ?? null, isFlexible);
   const items = <T>(all: T[], write: (item: T) => void) =>
     writer.appendArray(all, (_, item) => write(item), isFlexible, isFlexible);

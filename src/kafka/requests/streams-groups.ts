@@ -3,7 +3,9 @@
  * which @platformatic/kafka lacks.
  * Schema: clients/src/main/resources/common/message/StreamsGroupDescribe*.json in Kafka.
  */
-import { createAPI, type Reader, Writer } from '@platformatic/kafka';
+import type { Reader, Writer } from '@platformatic/kafka';
+import { defer } from '../../base/defer.ts';
+import { platformatic } from './libraries.ts';
 
 export interface StreamsGroup {
   errorCode: number;
@@ -30,7 +32,7 @@ type Topology = ReadonlyMap<string, readonly string[]>;
 const includeAuthorizedOperations = false;
 
 function createRequest(groups: string[]): Writer {
-  return Writer.create()
+  return platformatic.Writer.create()
     .appendArray(groups, (writer, group) => writer.appendString(group), true, false)
     .appendBoolean(includeAuthorizedOperations)
     .appendTaggedFields();
@@ -121,6 +123,6 @@ const readTaskOffset = (reader: Reader): unknown[] => [
   reader.readInt64(),
 ];
 
-export const streamsGroupDescribeV0 = {
-  api: createAPI<[groups: string[]], StreamsGroup[]>(89, 0, createRequest, parseResponse),
-};
+export const streamsGroupDescribeV0 = defer(() => ({
+  api: platformatic.createAPI<[groups: string[]], StreamsGroup[]>(89, 0, createRequest, parseResponse),
+}));

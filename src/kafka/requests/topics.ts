@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { TimeoutError } from '@platformatic/kafka';
 import { EnvironmentError, UsageError } from '../../base/errors.ts';
 import { waitUntil } from '../../base/promises.ts';
 import type { Access } from '../../model/cluster/access.ts';
@@ -8,6 +7,7 @@ import { fetchOffer, sendRequest } from './apis.ts';
 import type { Attempt } from './attempt.ts';
 import { type BrokerConnections, brokerConnections } from './broker-connections.ts';
 import { platformaticError } from './client-errors.ts';
+import { platformatic } from './libraries.ts';
 import {
   acceptOnRetry,
   describeError,
@@ -243,7 +243,7 @@ export function topicRequests(access: Access, clientId: string, timeoutMs = requ
           const name = partition === undefined ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'LEADER_NOT_AVAILABLE';
           if (performance.now() >= deadline) return { outcome: 'fail', error: { name } };
         } catch (error) {
-          return failedRequest(error as Error, error instanceof TimeoutError);
+          return failedRequest(error as Error, error instanceof platformatic.TimeoutError);
         }
         await sleep(describePollMs);
       }

@@ -1,3 +1,4 @@
+import { loadDeferred } from '../../base/defer.ts';
 import { getSteadyMs, resetSteadyTime } from '../cluster/steady-time.ts';
 import type { Event, EventBody } from './entry.ts';
 
@@ -10,6 +11,7 @@ export interface RunClock {
 }
 
 export function startClock(): RunClock {
+  loadDeferred();
   const startNs = process.hrtime.bigint();
   const startMs = performance.now();
   const startedAt = resetSteadyTime(startMs);

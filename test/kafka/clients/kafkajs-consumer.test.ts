@@ -17,8 +17,7 @@ const client = vi.hoisted(() => ({
   disconnected: 0,
 }));
 
-vi.mock('kafkajs', async (importActual) => {
-  const actual = await importActual<typeof import('kafkajs')>();
+vi.mock('../../../src/kafka/clients/kafkajs-fixes.ts', () => {
   const events = { GROUP_JOIN: 'join', REBALANCING: 'rebalancing', CRASH: 'crash', END_BATCH_PROCESS: 'end' };
   class Kafka {
     consumer(options: Record<string, unknown>): Partial<Consumer> {
@@ -43,7 +42,7 @@ vi.mock('kafkajs', async (importActual) => {
       };
     }
   }
-  return { ...actual, Kafka };
+  return { createKafkajsClient: () => new Kafka() };
 });
 
 beforeEach(() => {

@@ -1,6 +1,6 @@
 import kafkajs from 'kafkajs';
 import { expect, test } from 'vitest';
-import '../../../src/kafka/clients/kafkajs-fixes.ts';
+import '../../with-kafkajs-fixes.ts';
 import { javaBatches } from '../requests/java-batches.ts';
 
 const { CompressionCodecs, CompressionTypes } = kafkajs;

@@ -5,7 +5,7 @@ import * as platformatic from '@platformatic/kafka/apis';
 import { produceV7 } from '@platformatic/kafka/apis';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { encodePayload } from '../../../src/kafka/requests/payload.ts';
-import { parsers, type RequestLog, requestLog } from '../../../src/kafka/requests/request-log.ts';
+import { produceVersions, type RequestLog, requestLog } from '../../../src/kafka/requests/request-log.ts';
 
 const server = '127.0.0.1:1';
 const notLeader = 6;
@@ -125,5 +125,5 @@ describe('requestLog', () => {
 
 test('supports every produce request of the library', () => {
   const versions = Object.keys(platformatic).flatMap((name) => /^produceV(\d+)$/.exec(name)?.[1] ?? []);
-  expect([...parsers.keys()].sort()).toEqual(versions.map(Number).sort());
+  expect([...produceVersions].sort()).toEqual(versions.map(Number).sort());
 });

@@ -2,7 +2,7 @@
 
 import { Kafka, logLevel, Partitioners } from 'kafkajs';
 import { expect, test, vi } from 'vitest';
-import '../../../src/kafka/clients/kafkajs-fixes.ts';
+import '../../with-kafkajs-fixes.ts';
 import { startCluster } from '../../../src/index.ts';
 import { advisedShapes, type Shape } from '../../jobs/upgrade/pages/topic-shapes.ts';
 

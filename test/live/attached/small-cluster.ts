@@ -12,7 +12,7 @@ import { waitUntil } from '../../../src/base/promises.ts';
 import { readClientConfig } from '../../../src/kafka/access/client-config.ts';
 import { formatProperties, javaSecurity } from '../../../src/kafka/access/client-files.ts';
 import { execute } from '../program.ts';
-import '../../../src/kafka/clients/kafkajs-fixes.ts';
+import '../../with-kafkajs-fixes.ts';
 import { openAdmin } from '../../../src/kafka/requests/admin.ts';
 import { setScramPassword } from '../../../src/kafka/requests/scram.ts';
 import { kafkajsAccess } from '../../../src/kafka/requests/security.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Kafka as Client, ConfigResourceTypes, logLevel, Partitioners } from 'kafkajs';
 import { beforeAll, expect, test } from 'vitest';
 import { packageFolder } from '../../../src/base/installation.ts';
-import '../../../src/kafka/clients/kafkajs-fixes.ts';
+import '../../with-kafkajs-fixes.ts';
 import { startJob } from './job.ts';
 import { createNamespace, type Namespace } from './namespace.ts';
 import { deployKafka, java, type Kafka } from './stateful-set.ts';

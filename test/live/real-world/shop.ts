@@ -2,7 +2,7 @@
  * A small team's use of a cluster of any version: a topic with traffic, a consumer group, a quiet topic, and
  * rolling restarts.
  */
-import '../../../src/kafka/clients/kafkajs-fixes.ts';
+import '../../with-kafkajs-fixes.ts';
 import { metadataV9 } from '@platformatic/kafka/apis';
 import kafkajs from 'kafkajs';
 import { waitFor } from '../in-use/cluster/wait-for.ts';

@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 import kafkajs from 'kafkajs';
-import '../../../src/kafka/clients/kafkajs-fixes.ts';
+import '../../with-kafkajs-fixes.ts';
 
 const { requests } = createRequire(import.meta.url)('kafkajs/src/protocol/requests/index.js');
 requests.Produce.versions = [2];

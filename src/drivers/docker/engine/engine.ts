@@ -1,7 +1,9 @@
-import { Agent } from 'node:http';
+import type { Agent } from 'node:http';
 import { inspect } from 'node:util';
 import type Docker from 'dockerode';
+import { deferClass } from '../../../base/defer.ts';
 import { EnvironmentError } from '../../../base/errors.ts';
+import { http } from '../../../base/http.ts';
 import { withLock } from '../../../base/lock.ts';
 import { findProgram } from '../../../base/run-command.ts';
 import type { Say } from '../../../base/say.ts';
@@ -147,7 +149,7 @@ function use({ docker, address }: EngineConnection): Docker {
  * Before each request, docker-modem formats its options for a log, with everything that they refer to. The
  * sockets of an agent refer to so much that a run spent a third of its time on that.
  */
-class OpaqueAgent extends Agent {
+class OpaqueAgent extends deferClass<typeof Agent>(() => http.Agent) {
   [inspect.custom]() {
     return 'Agent';
   }

@@ -1,7 +1,9 @@
-import { parser } from '@prometheus-io/lezer-promql';
 import { sum } from 'd3-array';
+import { deferPackage } from '../../../base/defer.ts';
 
-type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
+const promql = deferPackage<typeof import('@prometheus-io/lezer-promql')>('@prometheus-io/lezer-promql');
+
+type SyntaxNode = ReturnType<typeof promql.parser.parse>['topNode'];
 
 /**
  * Returns the selectors of an expression that need series, in alternatives: `a / b or c` needs either `a` and
@@ -16,7 +18,7 @@ export function listNeededSelectors(expression: string): string[][] {
     if (children.some(({ name }) => name === 'Unless')) return operands[0]!;
     return operands.reduce((all, own) => all.flatMap((a) => own.map((b) => [...a, ...b])), [[]]);
   };
-  return needs(parser.parse(expression).topNode);
+  return needs(promql.parser.parse(expression).topNode);
 }
 
 function listChildren(node: SyntaxNode): SyntaxNode[] {
@@ -62,7 +64,7 @@ export function findEventWindowMs(
     if (has('Gtr', 'Gte', 'Unless')) return find(children[0]!);
     return Math.min(...children.map(find));
   };
-  return find(parser.parse(expression).topNode);
+  return find(promql.parser.parse(expression).topNode);
 }
 
 /** Prometheus writes durations such as `1h30m`. */

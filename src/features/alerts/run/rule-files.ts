@@ -1,10 +1,11 @@
 import { existsSync, globSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import * as yaml from 'yaml';
+import type { Document, YAMLMap, YAMLSeq } from 'yaml';
 import { UsageError } from '../../../base/errors.ts';
 import { helmTemplate } from '../../../base/text/parse-yaml.ts';
 import { readTextFile } from '../../../base/text/read-text-file.ts';
+import { yaml } from '../../../base/text/yaml.ts';
 
 export interface RuleFile {
   name: string;
@@ -49,7 +50,7 @@ export function adaptToRun({ name, content }: RuleFile): RuleFile {
   return { name, content: String(document) };
 }
 
-const listMaps = (node: unknown): yaml.YAMLMap[] =>
+const listMaps = (node: unknown): YAMLMap[] =>
   yaml.isSeq(node) ? node.items.filter((item) => yaml.isMap(item)) : [];
 
 /** @returns the rules as Prometheus reads them: one text for each resource of Kubernetes */
@@ -78,7 +79,7 @@ export function toPrometheusFormat(path: string, text: string): string[] {
     return resources
       .map((resource) => resource.getIn(['spec', 'groups']) ?? resource.get('groups'))
       .filter((groups) => yaml.isSeq(groups) && groups.items.length > 0)
-      .map((groups) => extractGroups(text, groups as yaml.YAMLSeq, document));
+      .map((groups) => extractGroups(text, groups as YAMLSeq, document));
   });
   if (found.length === 0) {
     throw new UsageError(`${path} has no alert rules: it needs "groups", or a PrometheusRule with "spec"`);
@@ -87,7 +88,7 @@ export function toPrometheusFormat(path: string, text: string): string[] {
 }
 
 /** Keeps each rule on its line if possible, so that Prometheus' errors name the right one. */
-function extractGroups(text: string, node: yaml.YAMLSeq, document: yaml.Document): string {
+function extractGroups(text: string, node: YAMLSeq, document: Document): string {
   const groups = (node.toJS(document) as Record<string, unknown>[]).map(
     // Prometheus does not know this field, which is for Thanos.
     ({ partial_response_strategy, ...group }) => group,

@@ -6,6 +6,7 @@
 import { performance } from 'node:perf_hooks';
 import { createInterface } from 'node:readline';
 import { sum } from 'd3-array';
+import { loadDeferred } from '../../../base/defer.ts';
 import { version } from '../../../base/version.ts';
 import { takeUsage } from '../../../kafka/requests/budget/broker-budget.ts';
 import { createBatchEncoder } from '../../../kafka/requests/raw-produce.ts';
@@ -131,6 +132,7 @@ process.on('uncaughtException', ({ message }) => {
   console.error(message);
   process.exit(1);
 });
+loadDeferred();
 let load: ReturnType<typeof createLoad> | undefined;
 let silence = setTimeout(process.exit, silenceMs.first);
 for await (const line of createInterface({ input: process.stdin })) {

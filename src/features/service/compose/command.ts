@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { parse, type Tags } from 'yaml';
+import type { Tags } from 'yaml';
 import { EnvironmentError, StartError, UsageError } from '../../../base/errors.ts';
 import { captureCommand, lastLines } from '../../../base/run-command.ts';
+import { yaml } from '../../../base/text/yaml.ts';
 import { findFiles, nameFiles } from './files.ts';
 import { type ComposeModel, unescapeAll } from './model.ts';
 import type { ComposeFiles } from './project.ts';
@@ -142,7 +143,7 @@ async function readConfig(read: Read, ...args: string[]): Promise<ComposeModel> 
   const printed = await read(...args, '--format', 'json').then(JSON.parse, async (error: Error) => {
     // Compose cannot print the path of an SSH key as JSON.
     if (!error.message.includes('SSHKey')) throw error;
-    return parse(await read(...args), { customTags: onlyPlainNumbers });
+    return yaml.parse(await read(...args), { customTags: onlyPlainNumbers });
   });
   const model: ComposeModel = { services: {}, ...printed };
   // Compose would reject its own output for these two.

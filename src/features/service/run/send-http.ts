@@ -1,7 +1,7 @@
 import { once } from 'node:events';
-import http, { type IncomingMessage } from 'node:http';
-import https from 'node:https';
+import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { http, https } from '../../../base/http.ts';
 import { maskText } from '../../../base/secrets/mask-text.ts';
 import { formatDuration, shortenText } from '../../../base/text/words.ts';
 

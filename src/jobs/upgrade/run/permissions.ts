@@ -23,14 +23,14 @@ export const triedTopic: TopicSpec = {
 };
 
 /** Each user has other permissions. Without an ACL, a user has none. */
-export const permissionsOf: ByName<readonly Acl[]> = {
+export const getPermissions = (): ByName<readonly Acl[]> => ({
   reader: [acl('reader', ['ALLOW', 'READ'], ['TOPIC', triedTopic.name])],
   writer: [acl('writer', ['ALLOW', 'WRITE'], ['TOPIC', 'tried-'], { isPrefix: true })],
   stranger: [],
-};
+});
 
 /** Nobody has this name, so the rule would grant nothing. */
-const emptyRule = acl('nobody', ['ALLOW', 'READ'], ['TOPIC', triedTopic.name]);
+const getEmptyRule = (): Acl => acl('nobody', ['ALLOW', 'READ'], ['TOPIC', triedTopic.name]);
 const anyBroker = { resourceType: 4, resourceName: '' } as const;
 
 /** Nothing is changed: the configuration is only validated. */
@@ -44,7 +44,7 @@ const operations: ByName<(connection: Connection, leader: Source) => Promise<unk
     sendRequest(connection, 'DescribeConfigs', [{ ...anyBroker, configurationKeys: null }], false, false),
   'change the configuration of brokers': (connection) =>
     sendRequest(connection, 'IncrementalAlterConfigs', [{ ...anyBroker, configs: [] }], true),
-  'grant permissions': (connection) => sendRequest(connection, 'CreateAcls', [emptyRule]),
+  'grant permissions': (connection) => sendRequest(connection, 'CreateAcls', [getEmptyRule()]),
 };
 
 /**

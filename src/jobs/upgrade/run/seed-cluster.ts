@@ -17,7 +17,7 @@ import { describeEntity } from '../../../kafka/requests/quotas.ts';
 import { retryRequest, sendWithRetries } from '../../../kafka/requests/request.ts';
 import { createTopic, type TopicSpec } from '../../../kafka/requests/topics.ts';
 import { formatAcl } from '../../../model/cluster/description.ts';
-import { permissionsOf, triedTopic } from './permissions.ts';
+import { getPermissions, triedTopic } from './permissions.ts';
 
 export const seededGroup = 'seeded-group';
 
@@ -82,7 +82,7 @@ const quotas: Quota[] = [
 ];
 
 /** They name resources that do not exist: a resource with an ACL is closed to every user without one. */
-const exampleAcls: Acl[] = [
+const listExampleAcls = (): Acl[] => [
   acl('seeded-user', ['ALLOW', 'READ'], ['TOPIC', 'seeded-secret']),
   acl('seeded-user', ['ALLOW', 'READ'], ['GROUP', 'seeded-secret-group']),
   acl(distinguishedName, ['ALLOW', 'WRITE'], ['TOPIC', 'seeded-secret-'], { isPrefix: true }),
@@ -106,7 +106,7 @@ export async function seedCluster(
   const brokers = await registeredBrokers(admin);
   const own = [...(topics === undefined ? defaultTopics : []), ...(hasUsers ? [triedTopic] : [])];
   const wanted = [...(topics ?? []), ...own.map((topic) => withAtMostReplicas(brokers.length, topic))];
-  const acls = [...exampleAcls, ...(hasUsers ? Object.values(permissionsOf).flat() : [])];
+  const acls = [...listExampleAcls(), ...(hasUsers ? Object.values(getPermissions()).flat() : [])];
   for (const { name, replicationFactor } of wanted) {
     if (replicationFactor <= brokers.length) continue;
     throw new UsageError(

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
-import * as http from 'node:http';
-import * as https from 'node:https';
+import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { http, https } from '../../../base/http.ts';
 import type { Tls } from '../../../model/cluster/access.ts';
 import { tlsOptions } from '../../../model/cluster/tls-options.ts';
 import { TokenError, TokenRefusedError } from '../../../model/cluster/token-login.ts';
@@ -76,6 +76,6 @@ async function requestToken(
   // An error after the headers also ends the body, and is reported from there.
   request.on('error', () => {});
   request.end(String(new URLSearchParams([['grant_type', 'client_credentials'], ...parameters])));
-  const [response] = (await once(request, 'response')) as [http.IncomingMessage];
+  const [response] = (await once(request, 'response')) as [IncomingMessage];
   return { status: response.statusCode!, body: await text(response) };
 }

@@ -2,8 +2,10 @@
  * The connection of all requests that kafka-chaos sends itself. It opens and sends only when the budget
  * allows it.
  */
-import { Connection, ConnectionStatuses, NetworkError, TimeoutError } from '@platformatic/kafka';
+import type { Connection } from '@platformatic/kafka';
+import { deferClass } from '../../../base/defer.ts';
 import { type Access, getProtocol, splitAddress } from '../../../model/cluster/access.ts';
+import { platformatic } from '../libraries.ts';
 import { stopReauthenticationOnClose } from '../reauthentication.ts';
 import { platformaticSecurity } from '../security.ts';
 import { type BrokerBudget, type ConnectionRequest, getBudget } from './broker-budget.ts';
@@ -38,13 +40,15 @@ const graceFactor = 20;
 /** A watched broker gets this long even if handshakes are cheap, because it may limit new connections. */
 const watchedGraceMs = 4_000;
 
-const loginStatuses: string[] = [ConnectionStatuses.AUTHENTICATING, ConnectionStatuses.REAUTHENTICATING];
+const isLoggingIn = ({ status }: Connection): boolean =>
+  status === platformatic.ConnectionStatuses.AUTHENTICATING ||
+  status === platformatic.ConnectionStatuses.REAUTHENTICATING;
 
 type Request = Parameters<Connection['send']>;
 
-const createTimeoutError = () => new TimeoutError('Request timed out');
+const createTimeoutError = () => new platformatic.TimeoutError('Request timed out');
 
-export class BudgetedConnection extends Connection {
+export class BudgetedConnection extends deferClass<typeof Connection>(() => platformatic.Connection) {
   /** Why the connection broke. Its requests only learn that it was closed. */
   failure: Error | undefined;
   readonly #server: string;
@@ -108,7 +112,7 @@ export class BudgetedConnection extends Connection {
 
   /** Unlike `close`, it does not wait for a frozen broker, and also ends the wait for a turn. */
   destroy(): void {
-    this.#ended.abort(new NetworkError('Connection closed'));
+    this.#ended.abort(new platformatic.NetworkError('Connection closed'));
     this.close(() => {});
     this.socket?.destroy();
   }
@@ -121,7 +125,7 @@ export class BudgetedConnection extends Connection {
 
   override send<Response>(...request: Parameters<typeof Connection.prototype.send<Response>>): void {
     // These are the requests of a login, or the library holds them back and sends them here again afterwards.
-    if (loginStatuses.includes(this.status)) super.send(...request);
+    if (isLoggingIn(this)) super.send(...request);
     else {
       this.#queue.push(request as Request);
       this.#sendQueued();
@@ -150,7 +154,7 @@ export class BudgetedConnection extends Connection {
 
   #sendNow(request: Request): void {
     // A login has begun while the request was queued.
-    if (loginStatuses.includes(this.status)) {
+    if (isLoggingIn(this)) {
       this.ready(() => this.send(...request));
       return;
     }
@@ -170,7 +174,7 @@ export class BudgetedConnection extends Connection {
       this.#inFlight--;
       if (typeof response === 'object' && !error) this.#budget.countResponse(performance.now() - sentMs);
       if (!hasTimedOut)
-        callback(error && this.failure instanceof TimeoutError ? this.failure : error, response);
+        callback(error && this.failure instanceof platformatic.TimeoutError ? this.failure : error, response);
       if (this.#queue.length > 0) queueMicrotask(() => this.#sendQueued());
     });
   }

@@ -1,6 +1,6 @@
-import { build } from 'hdr-histogram-js';
 import { trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
+import { createHistogram } from './histogram.ts';
 import { getCompletedNs, nsPerMs, type Span } from './time.ts';
 import { trackWaitingRecords } from './waiting-records.ts';
 
@@ -18,7 +18,7 @@ export interface Lag {
  */
 export function measureLag({ thresholdNs }: { thresholdNs: number }): Fold<Lag> {
   const marks = trackInjection();
-  const baseline = build({ bitBucketSize: 64, numberOfSignificantValueDigits: 3 });
+  const baseline = createHistogram();
   const partitions = new Map<number, ReturnType<typeof trackWaitingRecords>>();
   const getWaiting = (partition: number) => {
     const waiting = partitions.getOrInsertComputed(partition, trackWaitingRecords);

@@ -8,10 +8,10 @@
  *   no end.
  * - *after*: scheduled later.
  */
-import { build } from 'hdr-histogram-js';
 import { z } from 'zod';
 import { trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
+import { createHistogram } from './histogram.ts';
 import { count, msOrNull } from './schema.ts';
 import { ceilMs } from './time.ts';
 
@@ -75,7 +75,7 @@ export function measureLatency({ disturbedUntilNs }: { disturbedUntilNs: () => n
 }
 
 function createQuantiles() {
-  const histogram = build({ bitBucketSize: 32, autoResize: true, numberOfSignificantValueDigits: 3 });
+  const histogram = createHistogram();
   let maxNs = 0;
   return {
     histogram,

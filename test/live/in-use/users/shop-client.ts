@@ -1,7 +1,7 @@
 /**
  * The client of the team's applications. It gives up early, because its programs start again by themselves.
  */
-import '../../../../src/kafka/clients/kafkajs-fixes.ts';
+import '../../../with-kafkajs-fixes.ts';
 import kafkajs from 'kafkajs';
 import { kafkajsAccess } from '../../../../src/kafka/requests/security.ts';
 import { getAccess, logins } from '../cluster/layout.ts';

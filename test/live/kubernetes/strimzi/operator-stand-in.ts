@@ -11,7 +11,7 @@ import {
   logLevel,
   ResourcePatternTypes,
 } from 'kafkajs';
-import '../../../../src/kafka/clients/kafkajs-fixes.ts';
+import '../../../with-kafkajs-fixes.ts';
 import { openAdmin } from '../../../../src/kafka/requests/admin.ts';
 import { waitFor } from '../../in-use/cluster/wait-for.ts';
 import type { Resource } from '../kubectl.ts';

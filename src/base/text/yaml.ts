@@ -1,0 +1,3 @@
+import { deferPackage } from '../defer.ts';
+
+export const yaml = deferPackage<typeof import('yaml')>('yaml');
