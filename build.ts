@@ -2,51 +2,77 @@
  * Builds the npm package into dist/, which has the same layout as this repository: so the code finds its
  * files at the same relative paths. Node does not run TypeScript below node_modules.
  */
+import { deepStrictEqual } from 'node:assert';
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative, sep } from 'node:path';
-import { build, buildSync, transformSync } from 'esbuild';
-import { rollup } from 'rollup';
+import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
+import { buildSync, transformSync } from 'esbuild';
+import { type ManualChunkMeta, type Plugin, rollup } from 'rollup';
 import { dts } from 'rollup-plugin-dts';
 import { EnvironmentError } from './src/base/errors.ts';
 import { withProgress } from './src/base/text/progress.ts';
 import { compileLocally } from './src/drivers/docker/images/compile-go.ts';
 import { isForContributors } from './src/drivers/docker/images/definition.ts';
 import { findOrInstallGo } from './src/drivers/docker/images/go.ts';
+import { loadExtensions } from './src/entry/extensions.ts';
 import { bundlePage } from './src/reports/html/bundle-page.ts';
+import { catalogueName, loadCatalogue } from './src/runner/experiment/load.ts';
 
 const root = import.meta.dirname;
 const dist = join(root, 'dist');
 /** Their types are no part of the API, and some of their declarations do not compile in a strict project. */
 const hiddenPackages =
   /^import (?:\{ (.+) \} from )?'(?:@platformatic\/kafka(?:\/apis)?|dockerode|kafkajs|tar-stream)';$/gm;
+/** Modules of src/ that run in a process or a thread of their own, and need only a small part of the code. */
+const smallPrograms = [
+  'base/connect-gate/launcher',
+  'base/connect-gate/thread',
+  'drivers/docker/relay/thread',
+  'features/load/run/program',
+  'features/service/run/built-in/kafkajs-program',
+  'features/service/run/built-in/librdkafka-program',
+  'kafka/clients/librdkafka-program',
+];
 /** Modules of src/ that are started or imported by their path. Only they remain files of their own. */
 const entryModules = [
   'cli',
   'index',
   'vitest',
-  'base/connect-gate/launcher',
-  'base/connect-gate/thread',
-  'drivers/docker/relay/thread',
   'entry/library/background-process',
-  'features/load/run/program',
-  'features/service/run/built-in/kafkajs-program',
-  'features/service/run/built-in/librdkafka-program',
   'entry/worker-program',
-  'kafka/clients/librdkafka-program',
+  ...smallPrograms,
   // For test/live/engines.
   'features/alerts/run/metrics-agent',
 ];
+/** Commands load these modules in this order, and stop when they have enough: see entry/extensions.ts. */
+const stages = {
+  definitions: ['entry/commands/program.js'],
+  results: ['judge/extensions/installed.js', '{features,jobs}/*/results.js'],
+  experiments: ['session/installed.js', '{features,jobs}/*/run/index.js'],
+  plans: ['session/run-selected.js'],
+};
+/** They need only some modules of the last two stages. */
+const readingCommands = '{entry/commands/{check,compare,report},jobs/trend/command}';
 /** Names stay, and lines are short, so that a stack trace remains readable. */
-const compact = { charset: 'utf8', minifyWhitespace: true, minifySyntax: true, lineLimit: 110 } as const;
+const compact = { minifyWhitespace: true, minifySyntax: true, lineLimit: 110 } as const;
+const isPackage = (id: string): boolean => !id.startsWith('.') && !isAbsolute(id);
+
+/** `import.meta` describes the module, and not its chunk. */
+const keepLocations: Plugin = {
+  name: 'keep-locations',
+  resolveImportMeta(property, { chunkId, moduleId }) {
+    const target = property === 'dirname' ? dirname(moduleId) : moduleId;
+    const path = relative(dirname(join(dist, 'src', chunkId)), target).replaceAll(sep, '/');
+    const url = `new URL('./${path}', import.meta.url)`;
+    return property === 'url' ? `${url}.href` : `process.getBuiltinModule('url').fileURLToPath(${url})`;
+  },
+};
+
 rmSync(dist, { recursive: true, force: true });
 const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
 execFileSync(process.execPath, [tsc, '--project', 'tsconfig.build.json'], { cwd: root, stdio: 'inherit' });
 await bundleCode();
-// Users read and copy the sources in experiments/, so the compiled copies need no comments.
-for (const file of globSync('experiments/**/*.js', { cwd: dist })) {
-  writeFileSync(join(dist, file), transformSync(readFileSync(join(dist, file)), compact).code);
-}
+await writeCatalogue();
 inlineAddedTypes();
 await bundleTypes();
 for (const file of globSync(['compose/*/', 'src/**/*.css'], { cwd: root })) {
@@ -123,44 +149,60 @@ ${load}
  */
 async function bundleCode(): Promise<void> {
   const code = join(dist, 'src');
-  const { outputFiles } = await build({
-    entryPoints: entryModules.map((name) => join(code, `${name}.js`)),
-    outdir: code,
-    chunkNames: 'chunks/chunk-[hash]',
-    bundle: true,
-    splitting: true,
-    packages: 'external',
-    platform: 'node',
-    format: 'esm',
-    ...compact,
-    write: false,
-    plugins: [
-      {
-        name: 'keep-locations',
-        setup: ({ onLoad }) => onLoad({ filter: /\.js$/ }, ({ path }) => ({ contents: keepLocation(path) })),
-      },
-    ],
+  await using bundle = await rollup({
+    input: Object.fromEntries(entryModules.map((name) => [name, join(code, `${name}.js`)])),
+    external: isPackage,
+    treeshake: false,
+    plugins: [keepLocations, { name: 'compact', renderChunk: (text) => transformSync(text, compact).code }],
+  });
+  let chunks: Map<string, string> | undefined;
+  const { output } = await bundle.generate({
+    chunkFileNames: 'chunks/[name]-[hash].js',
+    hoistTransitiveImports: false,
+    manualChunks: (id, graph) => {
+      chunks ??= assignChunks(code, graph);
+      return chunks.get(id);
+    },
   });
   for (const file of globSync('**/*.js', { cwd: code })) rmSync(join(code, file));
   mkdirSync(join(code, 'chunks'));
-  for (const { path, text } of outputFiles) {
-    const url = `new URL('${formatRelativeUrl(dirname(path), dist)}/',import.meta.url)`;
-    writeFileSync(path, text.replaceAll('__distUrl', url));
+  for (const chunk of output)
+    if (chunk.type === 'chunk') writeFileSync(join(code, chunk.fileName), chunk.code);
+}
+
+/**
+ * Each stage gets a chunk, and further ones for the modules that it shares with a program or a command that
+ * needs less. Rollup by itself would treat each `import()` as a stage, and so make hundreds of chunks.
+ * @returns the name of the chunk, for each module that a stage imports
+ */
+function assignChunks(code: string, { getModuleInfo }: ManualChunkMeta): Map<string, string> {
+  const listImported = (patterns: string | string[]): Set<string> => {
+    const ids = new Set(globSync(patterns, { cwd: code }).map((file) => join(code, file)));
+    for (const id of ids) {
+      for (const each of getModuleInfo(id)!.importedIds) if (!isPackage(each)) ids.add(each);
+    }
+    return ids;
+  };
+  const others = [...smallPrograms, readingCommands].map((name) => listImported(`${name}.js`));
+  const chunks = new Map<string, string>();
+  for (const [stage, patterns] of Object.entries(stages)) {
+    for (const id of listImported(patterns)) {
+      const sharers = others.flatMap((imported, index) => (imported.has(id) ? index : []));
+      chunks.getOrInsert(id, [stage, ...sharers].join('-'));
+    }
   }
+  return chunks;
 }
 
-/** Returns the code of a module, in which `import.meta` describes the module and not its chunk. */
-function keepLocation(path: string): string {
-  const locate = (target: string): string => `new URL('${formatRelativeUrl(dist, target)}', __distUrl)`;
-  const toPath = "process.getBuiltinModule('url').fileURLToPath";
-  return readFileSync(path, 'utf8')
-    .replaceAll('import.meta.url', `${locate(path)}.href`)
-    .replaceAll('import.meta.filename', `${toPath}(${locate(path)})`)
-    .replaceAll('import.meta.dirname', `${toPath}(${locate(dirname(path))})`);
-}
-
-function formatRelativeUrl(from: string, to: string): string {
-  return relative(from, to).replaceAll(sep, '/');
+/** Validating all experiments takes a quarter of a second, so the package has them as data. */
+async function writeCatalogue(): Promise<void> {
+  await loadExtensions();
+  const catalogue = await loadCatalogue();
+  const text = JSON.stringify(catalogue);
+  deepStrictEqual(JSON.parse(text), catalogue, 'a built-in experiment has a value that JSON cannot store');
+  for (const subject of new Set(catalogue.map(({ subject }) => subject)))
+    rmSync(join(dist, 'experiments', subject), { recursive: true });
+  writeFileSync(join(dist, 'experiments', catalogueName), text);
 }
 
 /** Extensions add to the interfaces of extension-types.ts, but bundled declarations have no modules. */
@@ -190,7 +232,7 @@ function inlineAddedTypes(): void {
 async function bundleTypes(): Promise<void> {
   const bundle = await rollup({
     input: { index: join(dist, 'src/index.d.ts'), vitest: join(dist, 'src/vitest.d.ts') },
-    external: (id) => !/^[./]/.test(id),
+    external: isPackage,
     plugins: [
       dts(),
       {

@@ -1,8 +1,10 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../../base/errors.ts';
+import { isInstalled } from '../../base/installation.ts';
+import { once } from '../../base/memoize.ts';
 import { programName } from '../../base/program-name.ts';
 import { maskText } from '../../base/secrets/mask-text.ts';
 import { formatSuggestions } from '../../base/text/suggest.ts';
@@ -16,21 +18,48 @@ const experimentsFolder = fileURLToPath(new URL('../../../experiments', import.m
 /** Studies are sweeps as data, not experiments. */
 const studiesFolder = join(experimentsFolder, 'studies');
 
-const builtIn = new Map<string, Experiment>();
+/** Where the installed package has its own experiments, already validated. build.ts writes it. */
+export const catalogueName = 'catalogue.json';
 
-/** The project's own experiments, by file. Each is validated once, although a command asks several times. */
-async function loadBuiltIn(files = experimentFiles()): Promise<[string, Experiment][]> {
-  // One after the other, because each import passes the hooks of all imports that are in progress.
-  for (const file of files) {
-    if (!builtIn.has(file)) builtIn.set(file, await loadFile(file));
+/** One of the project's own experiments. It has the name of its file. */
+interface BuiltIn {
+  name: string;
+  /** Its folder in experiments/. */
+  subject: string;
+  load(): Promise<Experiment>;
+}
+
+type Catalogue = { subject: string; experiment: Experiment }[];
+
+/** Each is validated at most once, although a command asks several times. */
+const listBuiltIn = once((): BuiltIn[] => {
+  if (isInstalled) {
+    const catalogue: Catalogue = JSON.parse(readFileSync(join(experimentsFolder, catalogueName), 'utf8'));
+    return catalogue.map(({ subject, experiment }) => ({
+      name: experiment.name,
+      subject,
+      load: async () => experiment,
+    }));
   }
-  return files.map((file) => [file, builtIn.get(file)!]);
+  return modulesIn(experimentsFolder)
+    .filter((file) => dirname(file) !== studiesFolder)
+    .map((file) => ({
+      name: basename(file, extname(file)),
+      subject: relative(experimentsFolder, dirname(file)),
+      load: once(() => loadFile(file)),
+    }));
+});
+
+/** @param folders loads only these folders of experiments/ */
+export async function loadCatalogue(folders?: readonly string[]): Promise<Catalogue> {
+  const wanted = listBuiltIn().filter(({ subject }) => folders?.includes(subject) ?? true);
+  // One after the other, because each import passes the hooks of all imports that are in progress.
+  return await Array.fromAsync(wanted, async ({ subject, load }) => ({ subject, experiment: await load() }));
 }
 
 /** @param folders loads only these folders of experiments/ */
 export async function loadAllExperiments(folders?: readonly string[]): Promise<Experiment[]> {
-  const files = folders?.flatMap((folder) => modulesIn(join(experimentsFolder, folder))) ?? experimentFiles();
-  const experiments = (await loadBuiltIn(files)).map(([, experiment]) => experiment);
+  const experiments = (await loadCatalogue(folders)).map(({ experiment }) => experiment);
   return experiments.sort((a, b) => a.name.localeCompare(b.name, 'en'));
 }
 
@@ -44,11 +73,8 @@ export async function loadAbout(
   runs: readonly Pick<PlannedRun, 'experiment' | 'set'>[] = [],
 ): Promise<Map<string, AboutExperiment>> {
   const about = new Map<string, AboutExperiment>();
-  for (const [file, experiment] of await loadBuiltIn()) {
-    about.set(experiment.name, {
-      subject: relative(experimentsFolder, dirname(file)),
-      shows: experiment.shows,
-    });
+  for (const { subject, experiment } of await loadCatalogue()) {
+    about.set(experiment.name, { subject, shows: experiment.shows });
   }
   for (const experiment of others) {
     about.set(experiment.name, { ...about.get(experiment.name), shows: maskText(experiment.shows) });
@@ -65,15 +91,12 @@ export async function loadAbout(
   return about;
 }
 
-/**
- * The project's own experiments have the names of their files.
- * @throws UsageError if there is no such experiment, or the file is not a valid one
- */
+/** @throws UsageError if there is no such experiment, or the file is not a valid one */
 export async function loadExperiment(nameOrPath: string): Promise<Experiment> {
   if (isPath(nameOrPath)) return await loadFile(resolve(nameOrPath));
-  const file = experimentFiles().find((path) => basename(path, extname(path)) === nameOrPath);
-  if (file === undefined) throw await addSuggestions(new UnknownExperimentError(nameOrPath));
-  return await loadFile(file);
+  const builtIn = listBuiltIn().find(({ name }) => name === nameOrPath);
+  if (builtIn === undefined) throw await addSuggestions(new UnknownExperimentError(nameOrPath));
+  return await builtIn.load();
 }
 
 /** Completes the error with the experiments that a search for the unknown name finds. */
@@ -99,13 +122,6 @@ export function removeDuplicates(experiments: readonly Experiment[]): Experiment
     byName.set(name, experiment);
   }
   return [...byName.values()];
-}
-
-let builtInFiles: readonly string[] | undefined;
-
-function experimentFiles(): readonly string[] {
-  builtInFiles ??= modulesIn(experimentsFolder).filter((file) => dirname(file) !== studiesFolder);
-  return builtInFiles;
 }
 
 export function studyFiles(): string[] {
