@@ -17,7 +17,7 @@ import { defaultSizes } from '../../src/model/cluster/mode.ts';
 import { createTopology, findBroker, type Node } from '../../src/model/cluster/topology.ts';
 import { startClock } from '../../src/model/history/clock.ts';
 import type { Entry } from '../../src/model/history/entry.ts';
-import { sortByTime } from '../../src/model/history/in-order.ts';
+import { addInOrder } from '../../src/model/history/in-order.ts';
 import { measureAvailability } from '../../src/model/history/measures/availability.ts';
 import type { Window } from '../../src/model/history/measures/windows.ts';
 import { waitForFullIsr, waitUntilWritable } from '../../src/runner/conditions.ts';
@@ -121,7 +121,7 @@ async function calibrate(
   end.abort();
   const fold = measureAvailability({ kind: 'produce', intervalMs, partitions: [0] });
   const isMeasured = (entry: Entry) => entry.type === 'event' || entry.invokedNs >= measuredFrom;
-  for await (const entry of sortByTime(entries.filter(isMeasured))) fold.add(entry);
+  await addInOrder(entries.filter(isMeasured), fold);
   return { truths, windows: fold.result().partitions[0]!.windows };
 }
 

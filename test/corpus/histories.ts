@@ -22,8 +22,7 @@ export const listRecorded = (): string[] =>
     .map((file) => basename(file, extension))
     .sort();
 
-export const readEntries = (name: string): Promise<Entry[]> =>
-  Array.fromAsync(sortByTime(readHistory(getHistoryPath(name))));
+export const readEntries = (name: string): Promise<Entry[]> => sortByTime(readHistory(getHistoryPath(name)));
 
 export function judgeEntries(entries: readonly Entry[]): MeasuredService | null {
   const service = checkService();

@@ -147,7 +147,7 @@ export function startWatch(
 async function measure(name: string, intervalMs: number, entries: readonly Entry[]): Promise<WatchResult> {
   const availability = measureAvailability({ kind: 'call', intervalMs, partitions: [0] });
   let slowestMs = 0;
-  for await (const entry of sortByTime([...entries])) {
+  for (const entry of await sortByTime([...entries])) {
     availability.add(entry);
     if (entry.type !== 'operation' || entry.outcome !== 'ok') continue;
     slowestMs = Math.max(slowestMs, ceilMs(entry.completedNs - entry.invokedNs));

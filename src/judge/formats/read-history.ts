@@ -34,29 +34,40 @@ export async function readHeader(path: string): Promise<JournalHeader> {
  * Returns the entries of a history.ndjson.gz, in the order of the file.
  * @throws UsageError if the file is missing, damaged, cut off, or of another version
  */
-export async function* readHistory(path: string, options: ReadOptions = {}): AsyncGenerator<Entry> {
+export async function* readHistory(path: string, options?: ReadOptions): AsyncGenerator<Entry> {
+  for await (const entries of readHistoryInBlocks(path, options)) yield* entries;
+}
+
+/** The same with fewer promises. */
+export async function* readHistoryInBlocks(
+  path: string,
+  options: ReadOptions = {},
+): AsyncGenerator<Iterable<Entry>> {
   let version: number | undefined;
   for await (const block of readBlocks(path)) {
-    for (const [index, line] of block.lines.entries()) {
-      if (version === undefined) {
-        version = parseHeader(path, line).version;
-        continue;
-      }
-      const entry = parse(line);
-      const problem = findEntryProblem(entry, listFeatureEvents());
-      if (problem === undefined) {
-        yield maskEntry(version < journalVersion ? translateEntry(entry as Entry) : (entry as Entry));
-        continue;
-      }
-      const place = `${path} is damaged at line ${block.firstLine + index} (byte ${getByte(block, index)})`;
-      if (!block.isCutOff) throw new UsageError(`${place}: ${problem}`);
-      const message = `${place}: the file is truncated there, probably because of a crash`;
-      if (!options.allowTruncated) throw new UsageError(message);
-      options.onTruncated?.(message);
-      return;
-    }
+    version ??= parseHeader(path, block.lines[0]!).version;
+    yield parseEntries(path, block, version, options);
   }
   if (version === undefined) throw createEmptyError(path);
+}
+
+function* parseEntries(path: string, block: Block, version: number, options: ReadOptions): Generator<Entry> {
+  const { lines, firstLine, isCutOff } = block;
+  const ofFeatures = listFeatureEvents();
+  // The first line is the header.
+  for (let index = firstLine === 1 ? 1 : 0; index < lines.length; index++) {
+    const entry = parse(lines[index]!);
+    const problem = findEntryProblem(entry, ofFeatures);
+    if (problem === undefined) {
+      yield maskEntry(version < journalVersion ? translateEntry(entry as Entry) : (entry as Entry));
+      continue;
+    }
+    const place = `${path} is damaged at line ${firstLine + index} (byte ${getByte(block, index)})`;
+    if (!isCutOff) throw new UsageError(`${place}: ${problem}`);
+    const message = `${place}: the file is truncated there, probably because of a crash`;
+    if (!options.allowTruncated) throw new UsageError(message);
+    options.onTruncated?.(message);
+  }
 }
 
 /**
@@ -102,7 +113,7 @@ async function* readBlocks(path: string): AsyncGenerator<Block> {
 function openText(path: string): Readable {
   const file = createReadStream(path);
   // On an error the pipeline closes both streams, and the last one throws.
-  return path.endsWith('.gz') ? pipeline(file, createGunzip(), () => {}) : file;
+  return path.endsWith('.gz') ? pipeline(file, createGunzip({ chunkSize: 65_536 }), () => {}) : file;
 }
 
 function parse(line: string): unknown {

@@ -1,6 +1,5 @@
 import { checkers } from '../../model/history/checkers/index.ts';
-import type { Entry } from '../../model/history/entry.ts';
-import { sortByTime } from '../../model/history/in-order.ts';
+import { addInOrder, type Entries } from '../../model/history/in-order.ts';
 import { measureAvailability } from '../../model/history/measures/availability.ts';
 import { measureClient, measureWrites } from '../../model/history/measures/client.ts';
 import { countRedeliveries, measureConsumption } from '../../model/history/measures/consumer.ts';
@@ -9,7 +8,7 @@ import { measureControllers } from '../../model/history/measures/elections.ts';
 import { measureErrorDurations } from '../../model/history/measures/error-durations.ts';
 import { measureFaultRecoveries } from '../../model/history/measures/fault-recoveries.ts';
 import { trackInjection } from '../../model/history/measures/faults.ts';
-import { combineFolds, combineNamed, mapResult } from '../../model/history/measures/fold.ts';
+import { combineFolds, combineNamed, type Fold, mapResult } from '../../model/history/measures/fold.ts';
 import { measureParts } from '../../model/history/measures/index.ts';
 import { measureLag } from '../../model/history/measures/lag.ts';
 import { countOperations } from '../../model/history/measures/outcomes.ts';
@@ -37,12 +36,10 @@ import { findFullIsrMs } from './strain.ts';
 
 /**
  * Measures a history, and checks its records.
+ * @param beside gets the same entries, so that the history is read only once
  * @returns the parts of run.json that follow from it, and whether it is complete
  */
-export async function measureHistory(
-  entries: AsyncIterable<Entry> | Iterable<Entry>,
-  options: MeasureOptions,
-) {
+export async function measureHistory(entries: Entries, options: MeasureOptions, beside?: Fold<unknown>) {
   const {
     intervalMs,
     readableEveryMs = intervalMs,
@@ -91,11 +88,14 @@ export async function measureHistory(
   const folds = [writes, wholeCluster, ...checks.map(({ checker }) => checker), others, measures];
 
   let lastNs = 0;
-  for await (const entry of sortByTime(entries)) {
-    lastNs = Math.max(lastNs, getCompletedNs(entry));
-    if (entry.type === 'operation' && entry.kind === 'produce') ledger.add(entry);
-    for (const each of folds) each.add(entry);
-  }
+  await addInOrder(entries, {
+    add(entry) {
+      lastNs = Math.max(lastNs, getCompletedNs(entry));
+      if (entry.type === 'operation') ledger.add(entry);
+      for (const each of folds) each.add(entry);
+      beside?.add(entry);
+    },
+  });
 
   const measured = measures.result();
   const { probe, reads, redelivered } = measured;

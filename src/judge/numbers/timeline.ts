@@ -1,14 +1,16 @@
 /** Builds `timeline.json` from a history, small enough that one page can hold the timelines of a suite. */
 import { sum } from 'd3-array';
+import type { AddedTimelines } from '../../base/extension-types.ts';
+import { once } from '../../base/memoize.ts';
 import type { EventOf, NodeLogSign } from '../../model/history/entry.ts';
-import { sortByTime } from '../../model/history/in-order.ts';
+import { addInOrder } from '../../model/history/in-order.ts';
 import { combineFolds, type Fold } from '../../model/history/measures/fold.ts';
 import { keepHeaviest } from '../../model/history/measures/keep-heaviest.ts';
 import { stalls } from '../../model/history/measures/stalls.ts';
 import { ceilMs, getCompletedNs, nsPerMs } from '../../model/history/measures/time.ts';
 import { filterWorkload, probeWorkload } from '../../model/history/measures/workload.ts';
 import { trackFeatures } from '../extensions/installed.ts';
-import { readHeader, readHistory } from '../formats/read-history.ts';
+import { readHeader, readHistoryInBlocks } from '../formats/read-history.ts';
 import { parseRunFacts } from '../formats/run-facts.ts';
 import { type Lane, type LeadershipStep, type Timeline, timelineVersion } from '../formats/timeline-json.ts';
 import { buildScatter, countErrorsOverTime, measureLagOverTime } from './timeline/charts.ts';
@@ -21,6 +23,13 @@ const limits = { lanes: 24, leadership: 240, controller: 60, signs: 80, group: 6
 
 /** @throws UsageError with the position if the history is damaged */
 export async function buildTimeline(historyPath: string): Promise<Timeline> {
+  const timeline = await trackTimeline(historyPath);
+  await addInOrder(readHistoryInBlocks(historyPath), timeline);
+  return timeline.result();
+}
+
+/** Reads only the header of the history. */
+export async function trackTimeline(historyPath: string): Promise<Fold<Timeline>> {
   const { workload } = parseRunFacts(historyPath, await readHeader(historyPath));
   const { intervalMs } = workload;
   const partitions = Array.from({ length: workload.partitions }, (_, partition) => partition);
@@ -34,12 +43,21 @@ export async function buildTimeline(historyPath: string): Promise<Timeline> {
     features: trackFeatures(),
   });
   let lastNs = 0;
-  for await (const entry of sortByTime(readHistory(historyPath))) {
-    lastNs = Math.max(lastNs, getCompletedNs(entry));
-    folds.add(entry);
-  }
-  const durationMs = ceilMs(lastNs);
-  const found = folds.result();
+  return {
+    add(entry) {
+      lastNs = Math.max(lastNs, getCompletedNs(entry));
+      folds.add(entry);
+    },
+    result: once(() => toTimeline(folds.result(), ceilMs(lastNs))),
+  };
+}
+
+type Found = Pick<Timeline, 'lanes' | 'latency' | 'errors' | 'lag' | 'stalls'> & {
+  marks: Marks;
+  features: AddedTimelines;
+};
+
+function toTimeline(found: Found, durationMs: number): Timeline {
   const { phases, ...marks } = found.marks;
   const all = {
     ...marks,

@@ -2,14 +2,15 @@ import { dirname, join } from 'node:path';
 import { writeWholeFile } from '../../base/write-files.ts';
 import { listResultsExtensions } from '../extensions/installed.ts';
 import { type Run, serializeRun } from '../formats/run-json.ts';
-import { buildTimeline } from '../numbers/timeline.ts';
+import { trackTimeline } from '../numbers/timeline.ts';
 import { evaluate } from '../verdicts/evaluate.ts';
 
 /** Measures and judges a history, and writes the files of the run beside it. */
 export async function writeResults(history: string): Promise<Run> {
-  const run = await evaluate(history);
+  const timeline = await trackTimeline(history);
+  const run = await evaluate(history, timeline);
   writeWholeFile(join(dirname(history), 'run.json'), serializeRun(run));
-  writeWholeFile(join(dirname(history), 'timeline.json'), JSON.stringify(await buildTimeline(history)));
+  writeWholeFile(join(dirname(history), 'timeline.json'), JSON.stringify(timeline.result()));
   await writeAddedFiles(history, run);
   return run;
 }

@@ -2,24 +2,29 @@
  * Computes run.json from a history, after a run and for `check`.
  */
 
+import type { Fold } from '../../model/history/measures/fold.ts';
 import { findJob, getCircumstances } from '../extensions/job.ts';
-import { readHeader, readHistory } from '../formats/read-history.ts';
+import type { MeasureOptions } from '../extensions/measure-options.ts';
+import { readHeader, readHistoryInBlocks } from '../formats/read-history.ts';
 import { parseRunFacts } from '../formats/run-facts.ts';
 import { type MeasuredRun, type Run, runSchemaVersion } from '../formats/run-json.ts';
 import { measureHistory } from '../numbers/measure-history.ts';
-import { buildTimeline } from '../numbers/timeline.ts';
+import { buildTimeline, type Timeline } from '../numbers/timeline.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
 import { addObjectives } from './objectives/expectations.ts';
 import { explainOutages } from './objectives/implied-limits.ts';
 import { listJudgedOutages } from './objectives/limits.ts';
 
-/** @throws UsageError with the position of the error if the history is damaged */
-export async function evaluate(historyPath: string): Promise<Run> {
+/**
+ * @param tracked gets the entries too
+ * @throws UsageError with the position of the error if the history is damaged
+ */
+export async function evaluate(historyPath: string, tracked?: Fold<Timeline>): Promise<Run> {
   const header = await readHeader(historyPath);
   const { expectations, harness, ...facts } = parseRunFacts(historyPath, header);
   const { workload } = facts;
-  const { isComplete, ...measured } = await measureHistory(readHistory(historyPath), {
+  const options: MeasureOptions = {
     intervalMs: workload.intervalMs,
     partitions: Array.from({ length: workload.partitions }, (_, partition) => partition),
     readableEveryMs: getReadableEveryMs(workload),
@@ -32,7 +37,12 @@ export async function evaluate(historyPath: string): Promise<Run> {
     newClientsEveryMs: workload.newClients?.intervalMs,
     serviceHealthEveryMs: workload.serviceHealth?.intervalMs,
     nodes: facts.cluster.nodes,
-  });
+  };
+  const { isComplete, ...measured } = await measureHistory(
+    readHistoryInBlocks(historyPath),
+    options,
+    tracked,
+  );
   const unexplained: MeasuredRun = {
     schema: runSchemaVersion,
     experiment: header.experiment,
@@ -49,7 +59,9 @@ export async function evaluate(historyPath: string): Promise<Run> {
     run,
     { isComplete },
   );
-  const timeline = findJob(run)?.needsTimeline ? await buildTimeline(historyPath) : undefined;
+  const timeline = findJob(run)?.needsTimeline
+    ? (tracked?.result() ?? (await buildTimeline(historyPath)))
+    : undefined;
   return decideRun({ ...run, expectations: judged, timeline });
 }
 

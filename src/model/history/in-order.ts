@@ -1,4 +1,8 @@
 import type { Entry } from './entry.ts';
+import type { Fold } from './measures/fold.ts';
+
+/** One by one, or in blocks: a promise for each of millions of entries takes long. */
+export type Entries = AsyncIterable<Entry | Iterable<Entry>> | Iterable<Entry>;
 
 /** An entry is written at most this long after its own time, unless a stall delayed all entries. */
 const maxDelayNs = 2_000_000_000;
@@ -7,34 +11,41 @@ const maxDelayNs = 2_000_000_000;
 const batchNs = maxDelayNs / 8;
 
 /**
- * Sorts the entries of a history by time. The file is nearly sorted: log lines have the time of their node,
- * and a stall is recorded when it is over. Operations are sorted by completion, and a stall by its start, so
- * that it precedes the entries that it delayed.
+ * Gives the entries of a history to a fold, sorted by time. The file is nearly sorted: log lines have the
+ * time of their node, and a stall is recorded when it is over. Operations are sorted by completion, and a
+ * stall by its start, so that it precedes the entries that it delayed.
  */
-export async function* sortByTime(entries: AsyncIterable<Entry> | Iterable<Entry>): AsyncGenerator<Entry> {
+export async function addInOrder(entries: Entries, fold: Pick<Fold<unknown>, 'add'>): Promise<void> {
   let pending: Entry[] = [];
   let newestNs = -Infinity;
   let oldestNs = Infinity;
   let lastNs = -Infinity;
   let isSorted = true;
   const compare = (a: Entry, b: Entry) => getTimeNs(a) - getTimeNs(b);
-  for await (const entry of entries) {
+  function take(entry: Entry): void {
     const timeNs = getTimeNs(entry);
     isSorted &&= timeNs >= lastNs;
     lastNs = timeNs;
     pending.push(entry);
     oldestNs = Math.min(oldestNs, timeNs);
     newestNs = Math.max(newestNs, timeNs);
-    if (newestNs - oldestNs < maxDelayNs + batchNs) continue;
+    if (newestNs - oldestNs < maxDelayNs + batchNs) return;
     if (!isSorted) pending.sort(compare);
     let done = 0;
-    for (; getTimeNs(pending[done]!) <= newestNs - maxDelayNs; done++) yield pending[done]!;
+    for (; getTimeNs(pending[done]!) <= newestNs - maxDelayNs; done++) fold.add(pending[done]!);
     pending = pending.slice(done);
     oldestNs = getTimeNs(pending[0]!);
     lastNs = getTimeNs(pending.at(-1)!);
     isSorted = true;
   }
-  yield* pending.sort(compare);
+  for await (const block of entries) for (const entry of 'type' in block ? [block] : block) take(entry);
+  for (const entry of pending.sort(compare)) fold.add(entry);
+}
+
+export async function sortByTime(entries: Entries): Promise<Entry[]> {
+  const sorted: Entry[] = [];
+  await addInOrder(entries, { add: (entry) => void sorted.push(entry) });
+  return sorted;
 }
 
 function getTimeNs(entry: Entry): number {

@@ -63,20 +63,30 @@ export function createValueIndex(): ValueIndex {
     return row;
   };
 
+  const findRow = (value: string): number => {
+    const slash = value.lastIndexOf('/');
+    const text = value.slice(slash + 1);
+    const counter = Number(text);
+    if (slash < 0 || !Number.isSafeInteger(counter) || counter < 0 || String(counter) !== text) {
+      return rowOfStored(value);
+    }
+    const process = value.slice(0, slash);
+    const rows = blocks.get(process) ?? [];
+    if (rows.length === 0) blocks.set(process, rows);
+    const index = Math.floor(counter / blockSize);
+    rows[index] ??= (contents.push({ process, first: index * blockSize }) - 1) * blockSize;
+    return rows[index] + (counter % blockSize);
+  };
+
+  // All checkers ask for the value of the same entry, one after the other.
+  const last = { value: undefined as string | undefined, row: 0 };
   return {
     rowOf(value) {
-      const slash = value.lastIndexOf('/');
-      const text = value.slice(slash + 1);
-      const counter = Number(text);
-      if (slash < 0 || !Number.isSafeInteger(counter) || counter < 0 || String(counter) !== text) {
-        return rowOfStored(value);
+      if (value !== last.value) {
+        last.row = findRow(value);
+        last.value = value;
       }
-      const process = value.slice(0, slash);
-      const rows = blocks.get(process) ?? [];
-      if (rows.length === 0) blocks.set(process, rows);
-      const index = Math.floor(counter / blockSize);
-      rows[index] ??= (contents.push({ process, first: index * blockSize }) - 1) * blockSize;
-      return rows[index] + (counter % blockSize);
+      return last.row;
     },
     valueAt(row) {
       const content = contents[Math.floor(row / blockSize)]!;
@@ -118,9 +128,62 @@ export function createOffsetIndex(values: ValueIndex): OffsetIndex {
   };
 }
 
+/** Where and when one reader first saw each record: 14 bytes a record. */
+export interface Sightings {
+  isEmpty(): boolean;
+  has(row: number): boolean;
+  partitionOf(row: number): number;
+  offsetOf(row: number): number;
+  operationAt(row: number): Operation;
+}
+
+function createSightings(values: ValueIndex): Sightings & { add(operation: Operation): void } {
+  // Plus 1, so that 0 means none.
+  const offsets = createColumn(Uint32Array);
+  const partitions = createColumn(Uint16Array);
+  const timesNs = createColumn(Float64Array);
+  let template: Operation | undefined;
+  return {
+    add(operation) {
+      const row = values.rowOf(operation.value);
+      if (operation.offset === undefined || offsets.get(row) > 0) return;
+      template ??= operation;
+      offsets.set(row, operation.offset + 1);
+      partitions.set(row, operation.partition);
+      timesNs.set(row, operation.completedNs);
+    },
+    isEmpty: () => template === undefined,
+    has: (row) => offsets.get(row) > 0,
+    partitionOf: partitions.get,
+    offsetOf: (row) => offsets.get(row) - 1,
+    operationAt(row) {
+      const { kind, process } = template!;
+      const [partition, offset, ns] = [partitions.get(row), offsets.get(row) - 1, timesNs.get(row)];
+      const times = { scheduledNs: ns, invokedNs: ns, completedNs: ns };
+      return {
+        type: 'operation',
+        kind,
+        process,
+        outcome: 'ok',
+        value: values.valueAt(row),
+        partition,
+        offset,
+        ...times,
+      };
+    },
+  };
+}
+
+/** The writes of a run, and where readers have found them. */
 export interface WriteLedger extends ValueIndex {
-  /** Adds a completed produce operation. */
-  add(write: Operation): void;
+  /** Takes every operation, before the checkers get it. */
+  add(operation: Operation): void;
+  /** What the running consumer has received. */
+  consumed: Sightings;
+  /** What the final read has found. */
+  read: Sightings;
+  /** The same by offset; undefined if it has found nothing in the partition. */
+  logOf(partition: number): OffsetIndex | undefined;
   /** undefined if no write has this row. */
   outcomeOf(row: number): OperationOutcome | undefined;
   partitionOf(row: number): number;
@@ -149,20 +212,35 @@ export function createWriteLedger(): WriteLedger {
   const processes = new Map<string, string>();
   let rows = 0;
   const offsetOf = (row: number) => (offset.get(row) === 0 ? undefined : offset.get(row) - 1);
+  const [consumed, read] = [createSightings(values), createSightings(values)];
+  const logs = new Map<number, OffsetIndex>();
+
+  function addWrite(write: Operation): void {
+    const row = values.rowOf(write.value);
+    rows = Math.max(rows, row + 1);
+    outcome.set(row, outcomes.indexOf(write.outcome));
+    partition.set(row, write.partition);
+    invoked.set(row, write.invokedNs);
+    completed.set(row, write.completedNs);
+    offset.set(row, write.offset === undefined ? 0 : write.offset + 1);
+    broker.set(row, write.broker === undefined ? 0 : write.broker + 1);
+    if (write.outcome === 'fail' && write.error !== undefined) errors.set(row, write.error);
+    if (!write.value.startsWith(`${write.process}/`)) processes.set(write.value, write.process);
+  }
+
   return {
     ...values,
-    add(write) {
-      const row = values.rowOf(write.value);
-      rows = Math.max(rows, row + 1);
-      outcome.set(row, outcomes.indexOf(write.outcome));
-      partition.set(row, write.partition);
-      invoked.set(row, write.invokedNs);
-      completed.set(row, write.completedNs);
-      offset.set(row, write.offset === undefined ? 0 : write.offset + 1);
-      broker.set(row, write.broker === undefined ? 0 : write.broker + 1);
-      if (write.outcome === 'fail' && write.error !== undefined) errors.set(row, write.error);
-      if (!write.value.startsWith(`${write.process}/`)) processes.set(write.value, write.process);
+    add(operation) {
+      const { kind, partition, offset, value, leaderEpoch } = operation;
+      if (kind === 'produce') addWrite(operation);
+      if (kind === 'consume') consumed.add(operation);
+      if (kind !== 'read' || offset === undefined) return;
+      read.add(operation);
+      logs.getOrInsertComputed(partition, () => createOffsetIndex(values)).put(offset, value, leaderEpoch);
     },
+    consumed,
+    read,
+    logOf: (partition) => logs.get(partition),
     outcomeOf: (row) => outcomes[outcome.get(row)],
     partitionOf: partition.get,
     invokedNs: invoked.get,

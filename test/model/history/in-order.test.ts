@@ -1,21 +1,19 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Entry, Operation } from '../../../src/model/history/entry.ts';
+import type { Operation } from '../../../src/model/history/entry.ts';
 import { sortByTime } from '../../../src/model/history/in-order.ts';
 import { operation, phase, stall } from './literals.ts';
-
-const sort = (entries: Entry[]) => Array.fromAsync(sortByTime(entries));
 
 describe('sorting by time', () => {
   it('puts a stall before the entries that it delayed', async () => {
     const delayed = operation(90, 500);
     const known = stall(100, 500);
-    expect(await sort([delayed, known])).toEqual([known, delayed]);
+    expect(await sortByTime([delayed, known])).toEqual([known, delayed]);
   });
 
   it('keeps the order of entries with the same time', async () => {
     const same = [operation(0, 5), phase(5, 'fault'), operation(1, 5)];
-    expect(await sort(same)).toEqual(same);
+    expect(await sortByTime(same)).toEqual(same);
   });
 
   it('loses no entry, and sorts entries that are up to two seconds late', async () => {
@@ -25,7 +23,7 @@ describe('sorting by time', () => {
         const written = planted
           .toSorted((a, b) => a.atMs + a.lateMs - b.atMs - b.lateMs)
           .map(({ atMs }) => operation(atMs, atMs));
-        const times = (await sort(written)).map((entry) => (entry as Operation).completedNs);
+        const times = (await sortByTime(written)).map((entry) => (entry as Operation).completedNs);
         expect(times).toEqual(planted.map(({ atMs }) => atMs * 1e6).toSorted((a, b) => a - b));
       }),
     );

@@ -1,7 +1,7 @@
 /** Explains a lost record: what is at its offset now, the next leader, and the replicas that still have it */
 import { z } from 'zod';
 import type { Event, Operation } from '../entry.ts';
-import { createOffsetIndex, type OffsetIndex, type WriteLedger } from '../write-ledger.ts';
+import type { WriteLedger } from '../write-ledger.ts';
 
 interface Leadership {
   timeNs: number;
@@ -104,15 +104,10 @@ export function investigateLosses(
   epochs: LeaderEpochs,
   listLost: () => readonly number[],
 ): Investigation {
-  const logs = new Map<number, OffsetIndex>();
   /** By row of a lost record, the brokers whose replica has it. */
   let holders: Map<number, Set<number>> | undefined;
   return {
-    add({ kind, partition, offset, value, leaderEpoch, broker }) {
-      if (kind === 'read' && offset !== undefined) {
-        const log = logs.getOrInsertComputed(partition, () => createOffsetIndex(writes));
-        log.put(offset, value, leaderEpoch);
-      }
+    add({ kind, value, broker }) {
       if (kind !== 'replica-read') return;
       holders ??= new Map(listLost().map((row) => [row, new Set()]));
       if (holders.size > 0 && broker !== undefined) holders.get(writes.rowOf(value))?.add(broker);
@@ -121,7 +116,7 @@ export function investigateLosses(
       const { partition, completedNs, offset, broker } = writes.operationAt(row);
       const acknowledgedInEpoch = epochs.getEpochOfLeader(partition, completedNs, broker);
       const next = acknowledgedInEpoch === null ? undefined : epochs.findNext(partition, acknowledgedInEpoch);
-      const log = logs.get(partition);
+      const log = writes.logOf(partition);
       const found = offset === undefined ? undefined : log?.at(offset);
       const heldBy = holders?.get(row);
       return {

@@ -56,10 +56,6 @@ export const noLostWrites = defineChecker('no-lost-writes', ({ writes, finalRead
  * deliveries are no duplicates (measures/consumer.ts counts them).
  */
 export const noDuplicates = defineChecker('no-duplicates', ({ writes, findings }) => {
-  /** The first copy of each record: its offset plus 1, its partition, and when it was read. */
-  const offsets = createColumn(Uint32Array);
-  const partitions = createColumn(Uint16Array);
-  const readAtNs = createColumn(Float64Array);
   /** Further copies that were counted: the same place may be read twice. */
   const countedPlaces = new Set<string>();
   return {
@@ -67,16 +63,11 @@ export const noDuplicates = defineChecker('no-duplicates', ({ writes, findings }
       // An empty value stands for a damaged batch without readable records.
       if (copy.kind !== 'read' || copy.offset === undefined || copy.value === '') return;
       const row = writes.rowOf(copy.value);
-      if (offsets.get(row) === 0) {
-        offsets.set(row, copy.offset + 1);
-        partitions.set(row, copy.partition);
-        readAtNs.set(row, copy.completedNs);
+      if (writes.read.offsetOf(row) === copy.offset && writes.read.partitionOf(row) === copy.partition)
         return;
-      }
-      const [offset, partition, ns] = [offsets.get(row) - 1, partitions.get(row), readAtNs.get(row)];
-      const first = { ...copy, offset, partition, scheduledNs: ns, invokedNs: ns, completedNs: ns };
+      const first = { ...copy, ...writes.read.operationAt(row) };
       const [firstPlace, place] = [formatPlace(first), formatPlace(copy)];
-      if (place === firstPlace || countedPlaces.has(place)) return;
+      if (countedPlaces.has(place)) return;
       countedPlaces.add(place);
       findings.add(`the record is in the log twice, at ${firstPlace} and at ${place}`, () => [first, copy]);
     },

@@ -1,61 +1,23 @@
 /** The producers, the running consumer and the final read have seen the same records in the same places. */
 
 import type { Operation } from '../entry.ts';
-import { createColumn, createOffsetIndex, type OffsetIndex, type WriteLedger } from '../write-ledger.ts';
+import { createColumn } from '../write-ledger.ts';
 import { defineChecker } from './checker.ts';
-
-/** The first operation of one reader for each record. */
-function createSightings(writes: WriteLedger) {
-  // Plus 1, so that 0 means none.
-  const offsets = createColumn(Uint32Array);
-  const partitions = createColumn(Uint16Array);
-  const timesNs = createColumn(Float64Array);
-  let template: Operation | undefined;
-  return {
-    add(operation: Operation): void {
-      const row = writes.rowOf(operation.value);
-      if (operation.offset === undefined || offsets.get(row) > 0) return;
-      template ??= operation;
-      offsets.set(row, operation.offset + 1);
-      partitions.set(row, operation.partition);
-      timesNs.set(row, operation.completedNs);
-    },
-    isEmpty: (): boolean => template === undefined,
-    has: (row: number): boolean => offsets.get(row) > 0,
-    partitionOf: partitions.get,
-    offsetOf: (row: number): number => offsets.get(row) - 1,
-    operationAt(row: number): Operation {
-      const { kind, process } = template!;
-      const [partition, offset, ns] = [partitions.get(row), offsets.get(row) - 1, timesNs.get(row)];
-      const times = { scheduledNs: ns, invokedNs: ns, completedNs: ns };
-      return {
-        type: 'operation',
-        kind,
-        process,
-        outcome: 'ok',
-        value: writes.valueAt(row),
-        partition,
-        offset,
-        ...times,
-      };
-    },
-  };
-}
 
 /**
  * The running consumer received no record whose write certainly failed, as those of an aborted transaction
  * did. A delivery can come before the end of its write.
  */
 export const noAbortedReads = defineChecker('no-aborted-reads', ({ writes, findings }) => {
-  const consumed = createSightings(writes);
+  const { consumed } = writes;
+  const wasConsumed = createColumn(Uint8Array);
   return {
-    addOperation(operation) {
-      const { kind, outcome, value } = operation;
+    addOperation({ kind, outcome, value }) {
       if (kind !== 'consume' && (kind !== 'produce' || outcome !== 'fail')) return;
       const row = writes.rowOf(value);
-      if (kind === 'consume' && consumed.has(row)) return;
-      if (kind === 'consume') consumed.add(operation);
-      if (!consumed.has(row) || writes.outcomeOf(row) !== 'fail') return;
+      if (!consumed.has(row) || (kind === 'consume' && wasConsumed.get(row) === 1)) return;
+      wasConsumed.set(row, 1);
+      if (writes.outcomeOf(row) !== 'fail') return;
       const write = writes.operationAt(row);
       findings.add(
         `the consumer received the record, although the write failed with ${write.error?.name ?? 'an unnamed error'}`,
@@ -71,11 +33,10 @@ export const noAbortedReads = defineChecker('no-aborted-reads', ({ writes, findi
  * read. Acknowledged writes are for no-lost-writes.
  */
 export const noVanishedRecords = defineChecker('no-vanished-records', ({ writes }) => {
-  const consumed = createSightings(writes);
+  const { consumed } = writes;
   const isInLog = createColumn(Uint8Array);
   return {
     addOperation(operation) {
-      if (operation.kind === 'consume') consumed.add(operation);
       if (operation.kind === 'read') isInLog.set(writes.rowOf(operation.value), 1);
     },
     finish(findings) {
@@ -97,11 +58,9 @@ export const noVanishedRecords = defineChecker('no-vanished-records', ({ writes 
  * in further places.
  */
 export const noMisplacedRecords = defineChecker('no-misplaced-records', ({ writes }) => {
-  const consumed = createSightings(writes);
-  const read = createSightings(writes);
-  const logs = new Map<number, OffsetIndex>();
+  const { consumed, read } = writes;
   const isAt = (row: number, partition: number, offset: number): boolean =>
-    logs.get(partition)?.at(offset)?.row === row;
+    writes.logOf(partition)?.at(offset)?.row === row;
   const findDisagreement = (row: number): string | undefined => {
     const [partition, acknowledged] = [writes.partitionOf(row), writes.offsetOf(row)];
     if (read.partitionOf(row) !== partition) return `sent to partition ${partition}`;
@@ -112,13 +71,6 @@ export const noMisplacedRecords = defineChecker('no-misplaced-records', ({ write
     return undefined;
   };
   return {
-    addOperation(operation) {
-      const { kind, partition, offset, value } = operation;
-      if (kind === 'consume') consumed.add(operation);
-      if (kind !== 'read' || offset === undefined) return;
-      read.add(operation);
-      logs.getOrInsertComputed(partition, () => createOffsetIndex(writes)).put(offset, value, undefined);
-    },
     finish(findings) {
       for (let row = 0; row < writes.rows(); row++) {
         const disagreement = read.has(row) && writes.outcomeOf(row) !== undefined && findDisagreement(row);

@@ -147,7 +147,7 @@ export function countRedeliveries(values: ValueIndex): Fold<number> {
   return {
     add(entry) {
       if (entry.type !== 'operation' || entry.kind !== 'consume' || entry.offset === undefined) return;
-      const rows = delivered.getOrInsertComputed(entry.partition, () => createColumn(Float64Array));
+      const rows = delivered.getOrInsertComputed(entry.partition, () => createColumn(Uint32Array));
       const row = values.rowOf(entry.value) + 1;
       if (rows.get(entry.offset) === row) count++;
       else rows.set(entry.offset, row);

@@ -56,6 +56,7 @@ export function trackInjection(): Fold<Injection> {
   const marks: Injection = {};
   const effects = trackEffects();
   return {
+    readsOnlyEvents: true,
     add(entry) {
       if (entry.type !== 'event') return;
       effects.add(entry);

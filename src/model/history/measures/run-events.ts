@@ -198,6 +198,7 @@ export function collectRemarks(): Fold<Remarks> {
   let lastNs = 0;
   const found: Remarks = { troubles: [], isComplete: true, notes: [], healed: null };
   return {
+    readsOnlyEvents: true,
     add(entry) {
       if (entry.type !== 'event') return;
       const atMs = ceilMs(entry.timeNs);

@@ -59,12 +59,17 @@ export function stalls(): Stalls {
     return spans.slice(first).filter((span) => span.fromNs < toNs);
   };
   return {
+    readsOnlyEvents: true,
     add(entry: Entry) {
       if (entry.type !== 'event') return;
       if (entry.kind === 'phase' && entry.name === 'fault') {
         firstFaultNs = Math.min(firstFaultNs, entry.timeNs);
       } else if (entry.kind === 'processors') {
-        if (isBusy(entry)) busy.push({ fromNs: entry.fromNs, toNs: entry.toNs });
+        if (!isBusy(entry)) return;
+        // Many measures keep this list, and a machine can be busy for a whole day.
+        const last = busy.at(-1);
+        if (last?.toNs === entry.fromNs) last.toNs = entry.toNs;
+        else busy.push({ fromNs: entry.fromNs, toNs: entry.toNs });
       } else if (entry.kind === 'harness-stall' && entry.toNs > entry.fromNs) {
         const span = { fromNs: entry.fromNs, toNs: entry.toNs };
         if (entry.ofRelay) relayStalledUntilNs = entry.toNs;
@@ -124,6 +129,7 @@ export function measureProcessorLoad(): Fold<z.output<typeof processorLoad>> {
   const samples: Sample[] = [];
   let firstFaultNs = Infinity;
   return {
+    readsOnlyEvents: true,
     add(entry) {
       if (entry.type !== 'event') return;
       if (entry.kind === 'processors') samples.push(entry);

@@ -11,10 +11,11 @@
  * machine before a write was sent do not count. Memory grows with the length of the run, by two numbers for
  * each slice.
  */
-import { build } from 'hdr-histogram-js';
 import type { Entry, Operation } from '../entry.ts';
+import { type Column, createColumn } from '../write-ledger.ts';
 import { trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
+import { createHistogram } from './histogram.ts';
 import { isSent } from './outcomes.ts';
 import { nsPerMs } from './time.ts';
 
@@ -23,11 +24,6 @@ const normalSlices = 30;
 const minLimitNs = 50 * nsPerMs;
 const toleratedShare = 0.01;
 
-interface Slice {
-  writes: number;
-  poor: number;
-}
-
 export interface SteadyActivity {
   /** Returns the first time from `fromNs` on at which service was back to normal, or undefined. */
   since(fromNs: number): number | undefined;
@@ -35,9 +31,10 @@ export interface SteadyActivity {
 
 export function measureSteadyActivity(): Fold<SteadyActivity> {
   const marks = trackInjection();
-  const baseline = build({ bitBucketSize: 64, numberOfSignificantValueDigits: 3 });
-  const before: Slice = { writes: 0, poor: 0 };
-  const slices: Slice[] = [];
+  const baseline = createHistogram();
+  const before = { writes: 0, poor: 0 };
+  const [writes, poor] = [createColumn(Uint32Array), createColumn(Uint32Array)];
+  let sliceCount = 0;
   let limitNs: number | undefined;
 
   const tookNs = ({ completedNs, invokedNs, scheduledNs }: Operation) =>
@@ -58,19 +55,18 @@ export function measureSteadyActivity(): Fold<SteadyActivity> {
       if (entry.scheduledNs < beganNs) return;
       limitNs ??= Math.max(minLimitNs, 2 * baseline.getValueAtPercentile(99));
       const at = Math.floor(entry.scheduledNs / sliceNs);
-      slices[at] ??= { writes: 0, poor: 0 };
-      const slice = slices[at];
-      slice.writes++;
-      if (entry.outcome !== 'ok' || tookNs(entry) > limitNs) slice.poor++;
+      sliceCount = Math.max(sliceCount, at + 1);
+      writes.set(at, writes.get(at) + 1);
+      if (entry.outcome !== 'ok' || tookNs(entry) > limitNs) poor.set(at, poor.get(at) + 1);
     },
     result() {
       const share = Math.max(toleratedShare, before.writes === 0 ? 0 : before.poor / before.writes);
       return {
         since(fromNs) {
           const first = Math.ceil(fromNs / sliceNs);
-          for (let at = first; at + normalSlices <= slices.length; at++) {
-            const sum = sumSlices(slices, at);
-            if (sum.writes > 0 && sum.poor <= share * sum.writes) return at * sliceNs;
+          for (let at = first; at + normalSlices <= sliceCount; at++) {
+            const all = sumSlices(writes, at);
+            if (all > 0 && sumSlices(poor, at) <= share * all) return at * sliceNs;
           }
           return undefined;
         },
@@ -79,11 +75,8 @@ export function measureSteadyActivity(): Fold<SteadyActivity> {
   };
 }
 
-function sumSlices(slices: readonly (Slice | undefined)[], from: number): Slice {
-  const sum = { writes: 0, poor: 0 };
-  for (let at = from; at < from + normalSlices; at++) {
-    sum.writes += slices[at]?.writes ?? 0;
-    sum.poor += slices[at]?.poor ?? 0;
-  }
+function sumSlices(counts: Column, from: number): number {
+  let sum = 0;
+  for (let at = from; at < from + normalSlices; at++) sum += counts.get(at);
   return sum;
 }

@@ -1,3 +1,4 @@
+import { memoize } from '../../../base/memoize.ts';
 import type { Operation } from '../entry.ts';
 import { type Fold, filterEntries } from './fold.ts';
 
@@ -17,9 +18,9 @@ export const zoneWorkloads = (zone: string) => ({ writer: `zone-${zone}`, reader
 export const groupOfRun = 'kafka-chaos-consumer';
 
 /** The workload of a process: `kafkajs` for `kafkajs-2`, which writes to partition 2. */
-export function getWorkload({ process }: Operation): string {
-  return process.replace(/-\d+$/, '');
-}
+export const getWorkload = ({ process }: Operation): string => removePartition(process);
+
+const removePartition = memoize((process) => process.replace(/-\d+$/, ''));
 
 /** Hides the produce operations of other workloads. All other entries pass. */
 export function filterWorkload<T>(workload: string, fold: Fold<T>): Fold<T> {

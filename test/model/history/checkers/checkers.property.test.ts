@@ -24,7 +24,7 @@ function judge(run: Run): Record<Guarantee, CheckerVerdict> {
   const ledger = createWriteLedger();
   const all = Object.entries(checkers).map(([finding, create]) => [finding, create(ledger)] as const);
   for (const entry of historyOf(run)) {
-    if (entry.type === 'operation' && entry.kind === 'produce') ledger.add(entry);
+    if (entry.type === 'operation') ledger.add(entry);
     for (const [, each] of all) each.add(entry);
   }
   return Object.fromEntries(all.map(([finding, each]) => [finding, each.result()])) as Record<

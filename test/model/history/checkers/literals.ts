@@ -34,7 +34,7 @@ export function withLedger(create: CheckerFactory): ReturnType<CheckerFactory> {
   const checker = create(ledger);
   return {
     add(entry) {
-      if (entry.type === 'operation' && entry.kind === 'produce') ledger.add(entry);
+      if (entry.type === 'operation') ledger.add(entry);
       checker.add(entry);
     },
     result: checker.result,

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sortByTime } from '../../../../src/model/history/in-order.ts';
+import { addInOrder } from '../../../../src/model/history/in-order.ts';
 import { measureAvailability } from '../../../../src/model/history/measures/availability.ts';
 import type { Availability, Window } from '../../../../src/model/history/measures/windows.ts';
 import { type Outage, type Simulation, simulate } from './simulation.ts';
@@ -12,7 +12,7 @@ const grain = 0.001;
 
 async function measure(simulation: Simulation): Promise<Availability> {
   const fold = measureAvailability({ kind: 'produce', intervalMs: simulation.intervalMs });
-  for await (const entry of sortByTime(simulate(simulation))) fold.add(entry);
+  await addInOrder(simulate(simulation), fold);
   return fold.result();
 }
 

@@ -60,6 +60,7 @@ export function collectDelayEvidence(): Fold<DelayEvidence> {
     names: {},
   };
   return {
+    readsOnlyEvents: true,
     add(entry) {
       if (entry.type === 'event') addEvent(evidence, entry);
     },

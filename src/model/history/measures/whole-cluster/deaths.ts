@@ -103,6 +103,7 @@ export function findDeaths(): Fold<Death[] | null> {
   };
 
   return {
+    readsOnlyEvents: true,
     add(entry) {
       if (entry.type !== 'event') return;
       faults.add(entry);

@@ -19,6 +19,7 @@ export const hits = ({ fault, nodes }: FaultSpan, node: string): boolean =>
 export function trackFaultSpans(): Fold<FaultSpan[]> {
   const spans: FaultSpan[] = [];
   return {
+    readsOnlyEvents: true,
     add(entry) {
       if (entry.type !== 'event') return;
       if (entry.kind === 'fault-began') {
