@@ -153,6 +153,8 @@ async function bundleCode(): Promise<void> {
     input: Object.fromEntries(entryModules.map((name) => [name, join(code, `${name}.js`)])),
     external: isPackage,
     treeshake: false,
+    // A helper of the compiler reads `this` at the top level.
+    context: 'globalThis',
     plugins: [keepLocations, { name: 'compact', renderChunk: (text) => transformSync(text, compact).code }],
   });
   let chunks: Map<string, string> | undefined;

@@ -1,6 +1,6 @@
 /**
- * Most commands import the code that talks to a cluster, but never call it. So large libraries are loaded when
- * they are first used. Use a deferred object only inside of functions, or importing your module loads it.
+ * Most commands import the code that talks to a cluster, but never call it. So large libraries are loaded
+ * when they are first used. Use a deferred object only inside of functions, or each import loads it.
  */
 import { createRequire } from 'node:module';
 import { once } from './memoize.ts';

@@ -1,7 +1,6 @@
 /** Tries whether the engine can cause the faults of a plan, before any cluster boots. */
 import { EnvironmentError } from '../base/errors.ts';
 import { connectEngine, type EngineConnection, reachEngine } from '../drivers/docker/engine/engine.ts';
-import { findMissingAbilities } from '../drivers/docker/engine/traits.ts';
 import { prepareEnvironment } from '../drivers/docker/environment.ts';
 import {
   findToxiproxyImage,
@@ -41,7 +40,7 @@ export async function planForEngine(
 }
 
 /**
- * @returns why the engine lacks needs of these runs; undefined if a dry run cannot tell
+ * @returns why the engine's kernel lacks needs of these runs; undefined if a dry run cannot tell
  * @throws EnvironmentError if the engine does not work
  */
 export async function tryFaults(
@@ -70,8 +69,5 @@ export async function tryFaults(
     docker = await connectEngine({ install: false, say });
     await findToxiproxyImage(docker, { say });
   }
-  return {
-    ...(running === undefined && (await findMissingAbilities(docker))),
-    ...(await findUnmetNeeds({ docker, image: toxiproxyReference }, features, needs)),
-  };
+  return await findUnmetNeeds({ docker, image: toxiproxyReference }, features, needs);
 }

@@ -9,7 +9,7 @@ const commands = [
   'list',
   'run kill-leader --dry-run',
   'run --suite core --dry-run',
-  'recommend --max-outage 15s',
+  'recommend --max-outage 1m',
 ];
 const allowedSeconds = 1;
 

@@ -29,7 +29,7 @@ export async function benchLongWatch(repeats: number, otherCheckout?: string, ho
   return own.megabytes <= allowedMegabytes;
 }
 
-export async function writeLongWatch(folder: string, hours: number): Promise<void> {
+async function writeLongWatch(folder: string, hours: number): Promise<void> {
   const [header, ...lines] = readWatchLines(recording);
   const events = lines.map((line): Entry => JSON.parse(line)).filter((entry) => entry.type === 'event');
   function* toText(): Generator<string> {

@@ -14,7 +14,7 @@ import { benchLargeCluster } from './large-cluster.ts';
 import { benchLoad } from './load.ts';
 import { benchLogs } from './logs.ts';
 import { benchLongWatch } from './long-watch.ts';
-import { benchNights } from './nights.ts';
+import { benchSince, benchTrend } from './nights.ts';
 import { benchProbe } from './probe.ts';
 import { benchRelay } from './relay.ts';
 import { benchRisks } from './risks.ts';
@@ -37,11 +37,12 @@ const benchmarks: Record<string, Benchmark> = {
   'long-watch': benchLongWatch,
   neighbour: (repeats, checkout) => benchNeighbour(repeats, checkout),
   'neighbour-quota': (repeats, checkout) => benchNeighbour(repeats, checkout, 'quota'),
-  nights: benchNights,
   probe: benchProbe,
   relay: benchRelay,
   risks: benchRisks,
   scheduler: benchScheduler,
+  since: benchSince,
+  trend: benchTrend,
   watch: benchWatch,
   wire: benchWire,
 };

@@ -1,6 +1,6 @@
 /**
  * What `run --since` and `trend` cost with 300 stored nights, each a copy of one real night:
- * `npm run bench -- nights 3 [OTHER_CHECKOUT] [NIGHTS]`.
+ * `npm run bench -- since 3 [OTHER_CHECKOUT] [NIGHTS]`, and the same with `trend`.
  */
 
 import { mkdirSync, mkdtempDisposableSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,37 +8,39 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { serializeSuite } from '../../src/judge/formats/suite-json.ts';
 import { readResults } from '../../src/judge/storage/read-results.ts';
-import { measureInTurn } from './in-turn.ts';
+import { type Comparison, measureInTurn } from './in-turn.ts';
 
 const root = join(import.meta.dirname, '../..');
 const allowed = { firstTrendSeconds: 30, seconds: 5, megabytes: 500 };
 
-export async function benchNights(repeats: number, otherCheckout?: string, nights = 300): Promise<boolean> {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-nights-'));
-  writeNights(folder.path, nights);
+const isQuick = ({ own }: Comparison): boolean =>
+  own.processorSeconds <= allowed.seconds && own.megabytes <= allowed.megabytes;
+
+export async function benchSince(repeats: number, otherCheckout?: string, nights = 300): Promise<boolean> {
+  using folder = writeNights(nights);
+  const command = 'run --suite core --since . --dry-run';
+  const measured = measureInTurn(command, command.split(' '), { repeats, otherCheckout, cwd: folder.path });
+  console.log(`allowed: ${allowed.seconds} processor seconds and ${allowed.megabytes} MB`);
+  return isQuick(measured);
+}
+
+export async function benchTrend(repeats: number, otherCheckout?: string, nights = 300): Promise<boolean> {
+  using folder = writeNights(nights);
   const turns = { repeats, otherCheckout, cwd: folder.path };
   const prepare = (): void => rmSync(join(folder.path, 'trend.duckdb'), { force: true });
-  const since = measureInTurn(
-    'run --since --dry-run',
-    'run --suite core --since . --dry-run'.split(' '),
-    turns,
-  );
   const first = measureInTurn('the first trend', ['trend', './'], { ...turns, prepare });
-  // The other checkout has filled the database last, and an older version cannot open a migrated one.
+  // An older version cannot open a database that this one has migrated.
   const later = measureInTurn('a later trend', ['trend', './'], { ...turns, otherCheckout: undefined });
   console.log(
-    `allowed: ${allowed.firstTrendSeconds} processor seconds for the first trend, and otherwise ${allowed.seconds} and ${allowed.megabytes} MB`,
+    `allowed: ${allowed.firstTrendSeconds} processor seconds at first, then ${allowed.seconds} and ${allowed.megabytes} MB`,
   );
-  return (
-    first.own.processorSeconds <= allowed.firstTrendSeconds &&
-    [since, later].every(
-      ({ own }) => own.processorSeconds <= allowed.seconds && own.megabytes <= allowed.megabytes,
-    )
-  );
+  return first.own.processorSeconds <= allowed.firstTrendSeconds && isQuick(later);
 }
 
 /** They were made without `--since`, so no stored baseline stands for the earlier ones. */
-export function writeNights(folder: string, nights: number): void {
+function writeNights(nights: number): { path: string } & Disposable {
+  const temporary = mkdtempDisposableSync(join(tmpdir(), 'kafka-chaos-nights-'));
+  const folder = temporary.path;
   const { results, ...about } = readResults(join(root, 'results/reference/service-night'));
   console.log(`${nights} nights of ${results.length} runs`);
   for (let night = 0; night < nights; night++) {
@@ -65,4 +67,5 @@ export function writeNights(folder: string, nights: number): void {
     };
     writeFileSync(join(folder, `${night}`, 'suite.json'), serializeSuite(head, results));
   }
+  return temporary;
 }

@@ -67,7 +67,7 @@ test('recommend finds a stored study', () => {
   expect(printed).toContain('broker.session.timeout.ms=9000');
 });
 
-test.each(['list', 'run kill-leader --dry-run', 'recommend --max-outage 15s'])(
+test.each(['list', 'run kill-leader --dry-run', 'recommend --max-outage 1m'])(
   '%s loads no library that only a cluster needs',
   (command) => {
     const printImports = `import { registerHooks } from 'node:module';

@@ -63,7 +63,7 @@ const mergeArrivals = `
   DROP TABLE arrived; DROP TABLE arrived_measures; DROP TABLE merged;
 `;
 
-/** The database outlives the folders, so it also keeps the identities and labels that only a whole run has. */
+/** The database outlives the folders, so it also keeps the identity and the labels of each run. */
 export async function insertRuns(db: DuckDBConnection, runs: Iterable<RunOfNight>): Promise<void> {
   await db.run(createArrivals);
   const ofRuns = await db.createAppender('arrived', 'main', 'temp');

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
@@ -54,12 +54,32 @@ export function findSuiteFile(folder: string): string | undefined {
  * Finds the folders of all suites in a folder, sorted by path.
  * @throws UsageError if the folder does not exist
  */
-export function findSuites(folder: string): string[] {
-  return findFoldersWith(suiteFiles, folder);
+export const findSuites = (folder: string): string[] => findSuitesWith(suiteFiles, folder);
+
+/** @param files each of them marks the folder of a suite */
+export const findSuitesWith = (files: readonly string[], folder: string): string[] =>
+  findFoldersWith(files, folder, listExperimentFolders);
+
+/** These folders of a suite have only its runs, and hundreds of nights have thousands of them. */
+function listExperimentFolders(folder: string): string[] {
+  try {
+    const { runs }: { runs: Result[] } = JSON.parse(readFileSync(join(folder, 'suite.json'), 'utf8'));
+    return runs.filter((run) => dirname(run.folder) === run.experiment).map((run) => run.experiment);
+  } catch {
+    // The caller reports a damaged file when it reads the suite.
+    return [];
+  }
 }
 
-/** @throws UsageError if the folder does not exist, or cannot be read */
-export function findFoldersWith(files: readonly string[], folder: string): string[] {
+/**
+ * @param listSkipped gets each folder with a suite.json, and returns the subfolders that need no search
+ * @throws UsageError if the folder does not exist, or cannot be read
+ */
+export function findFoldersWith(
+  files: readonly string[],
+  folder: string,
+  listSkipped?: (suite: string) => string[],
+): string[] {
   if (!existsSync(folder)) throw new UsageError(`there is no folder ${folder}`);
   if (!statSync(folder).isDirectory()) {
     throw new UsageError(`${folder} is a file; specify its folder instead: ${dirname(folder)}`);
@@ -68,7 +88,9 @@ export function findFoldersWith(files: readonly string[], folder: string): strin
     const entries = readdirSync(path, { withFileTypes: true });
     const has = (name: string): boolean => entries.some((each) => each.name === name && !each.isDirectory());
     // Most files of a night are the logs below its runs.
-    const below = has('run.json') ? entries.filter(({ name }) => name !== 'nodes') : entries;
+    const ofRun = has('run.json') ? ['nodes'] : [];
+    const skipped = [...ofRun, ...((has('suite.json') && listSkipped?.(path)) || [])];
+    const below = entries.filter(({ name }) => !skipped.includes(name));
     const found = below.flatMap((each) => (each.isDirectory() ? search(join(path, each.name)) : []));
     return files.some(has) ? [path, ...found] : found;
   };

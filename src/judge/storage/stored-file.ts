@@ -28,8 +28,8 @@ export function readStored<T extends z.ZodType>(
   );
 }
 
-/** Compiling the schema of a run takes about as long as parsing this many files without it. */
-const compileAfter = 100;
+/** Compiling the schema of a run takes about 0.1 s, which pays only for more files than a baseline has. */
+const compileAfter = 500;
 const getUse = memoizeByObject((schema: z.ZodType) => ({ count: 0, parser: schema }));
 
 function chooseParser<T extends z.ZodType>(schema: T): T {

@@ -4,6 +4,7 @@
  */
 
 import type { Connection } from '@platformatic/kafka';
+import type * as Codecs from '@platformatic/kafka/apis';
 import { defer } from '../../base/defer.ts';
 import { joinWithOr } from '../../base/text/words.ts';
 import { electLeadersV2 } from './elect-leaders.ts';
@@ -15,6 +16,9 @@ import { rawProduceV3, rawProduceV7 } from './raw-produce.ts';
 import { describeShareGroupOffsetsV1 } from './share-offsets.ts';
 import { streamsGroupDescribeV0 } from './streams-groups.ts';
 
+/** The declarations that the compiler writes for this file need a name for the types of the table. */
+const kafka: typeof Codecs = codecs;
+
 /**
  * The versions that kafka-chaos speaks, the best first. An older version takes the same arguments, and its
  * response has a placeholder for each field that it lacks. A broker offers a range of versions, so only those
@@ -22,69 +26,69 @@ import { streamsGroupDescribeV0 } from './streams-groups.ts';
  */
 const apis = defer(() => ({
   // 7 allows topics with zstd.
-  Produce: [codecs.produceV9, codecs.produceV7, codecs.produceV3],
+  Produce: [kafka.produceV9, kafka.produceV7, kafka.produceV3],
   ProduceBatch: [rawProduceV7, rawProduceV3],
   Fetch: [rawFetchV13, rawFetchV11, rawFetchV4],
   // 4 has leader epochs. From 5 on, a new leader says so while its high watermark is behind.
   // 8 has the start of the local log.
   ListOffsets: [
-    codecs.listOffsetsV8,
-    codecs.listOffsetsV7,
-    codecs.listOffsetsV5,
-    codecs.listOffsetsV4,
-    codecs.listOffsetsV2,
+    kafka.listOffsetsV8,
+    kafka.listOffsetsV7,
+    kafka.listOffsetsV5,
+    kafka.listOffsetsV4,
+    kafka.listOffsetsV2,
   ],
   // 10 has topic ids, 8 permissions, and 7 leader epochs. Before 4, asking for a topic can create it.
-  Metadata: [codecs.metadataV12, codecs.metadataV10, codecs.metadataV8, codecs.metadataV7, codecs.metadataV4],
-  OffsetForLeaderEpoch: [codecs.offsetForLeaderEpochV4, codecs.offsetForLeaderEpochV3],
+  Metadata: [kafka.metadataV12, kafka.metadataV10, kafka.metadataV8, kafka.metadataV7, kafka.metadataV4],
+  OffsetForLeaderEpoch: [kafka.offsetForLeaderEpochV4, kafka.offsetForLeaderEpochV3],
   // 4 also lists the features whose level is 0.
-  ApiVersions: [codecs.apiVersionsV4, codecs.apiVersionsV3],
+  ApiVersions: [kafka.apiVersionsV4, kafka.apiVersionsV3],
 
   // FindCoordinator 2, LeaveGroup 2 and OffsetFetch 5 add nothing, but MSK Serverless has no older versions.
-  FindCoordinator: [codecs.findCoordinatorV4, codecs.findCoordinatorV1, codecs.findCoordinatorV2],
-  ListGroups: [codecs.listGroupsV4, listGroupsV1],
-  DescribeGroups: [codecs.describeGroupsV5, codecs.describeGroupsV1],
-  ConsumerGroupDescribe: [codecs.consumerGroupDescribeV0],
+  FindCoordinator: [kafka.findCoordinatorV4, kafka.findCoordinatorV1, kafka.findCoordinatorV2],
+  ListGroups: [kafka.listGroupsV4, listGroupsV1],
+  DescribeGroups: [kafka.describeGroupsV5, kafka.describeGroupsV1],
+  ConsumerGroupDescribe: [kafka.consumerGroupDescribeV0],
   StreamsGroupDescribe: [streamsGroupDescribeV0],
-  DeleteGroups: [codecs.deleteGroupsV2, codecs.deleteGroupsV0],
+  DeleteGroups: [kafka.deleteGroupsV2, kafka.deleteGroupsV0],
   // 1 and 2 take only one member.
-  LeaveGroup: [codecs.leaveGroupV5, codecs.leaveGroupV1, codecs.leaveGroupV2],
-  OffsetCommit: [codecs.offsetCommitV8, codecs.offsetCommitV3],
-  OffsetFetch: [codecs.offsetFetchV8, offsetFetchV3, offsetFetchV5],
+  LeaveGroup: [kafka.leaveGroupV5, kafka.leaveGroupV1, kafka.leaveGroupV2],
+  OffsetCommit: [kafka.offsetCommitV8, kafka.offsetCommitV3],
+  OffsetFetch: [kafka.offsetFetchV8, offsetFetchV3, offsetFetchV5],
   DescribeShareGroupOffsets: [describeShareGroupOffsetsV1],
-  InitProducerId: [codecs.initProducerIdV4],
-  AddPartitionsToTxn: [codecs.addPartitionsToTxnV3],
-  EndTxn: [codecs.endTxnV3],
-  ListTransactions: [codecs.listTransactionsV0],
-  DescribeTransactions: [codecs.describeTransactionsV0],
-  DescribeProducers: [codecs.describeProducersV0],
+  InitProducerId: [kafka.initProducerIdV4],
+  AddPartitionsToTxn: [kafka.addPartitionsToTxnV3],
+  EndTxn: [kafka.endTxnV3],
+  ListTransactions: [kafka.listTransactionsV0],
+  DescribeTransactions: [kafka.describeTransactionsV0],
+  DescribeProducers: [kafka.describeProducersV0],
 
-  CreateTopics: [codecs.createTopicsV7, codecs.createTopicsV2],
-  DeleteTopics: [codecs.deleteTopicsV6, codecs.deleteTopicsV1],
-  DeleteRecords: [codecs.deleteRecordsV2, codecs.deleteRecordsV0],
-  CreatePartitions: [codecs.createPartitionsV3, codecs.createPartitionsV0],
-  DescribeConfigs: [codecs.describeConfigsV4, codecs.describeConfigsV1],
-  IncrementalAlterConfigs: [codecs.incrementalAlterConfigsV1],
-  ListPartitionReassignments: [codecs.listPartitionReassignmentsV0],
-  AlterPartitionReassignments: [codecs.alterPartitionReassignmentsV0],
+  CreateTopics: [kafka.createTopicsV7, kafka.createTopicsV2],
+  DeleteTopics: [kafka.deleteTopicsV6, kafka.deleteTopicsV1],
+  DeleteRecords: [kafka.deleteRecordsV2, kafka.deleteRecordsV0],
+  CreatePartitions: [kafka.createPartitionsV3, kafka.createPartitionsV0],
+  DescribeConfigs: [kafka.describeConfigsV4, kafka.describeConfigsV1],
+  IncrementalAlterConfigs: [kafka.incrementalAlterConfigsV1],
+  ListPartitionReassignments: [kafka.listPartitionReassignmentsV0],
+  AlterPartitionReassignments: [kafka.alterPartitionReassignmentsV0],
   ElectLeaders: [electLeadersV2],
 
-  DescribeAcls: [codecs.describeAclsV3, codecs.describeAclsV1],
-  CreateAcls: [codecs.createAclsV3, codecs.createAclsV1],
-  DeleteAcls: [codecs.deleteAclsV3, codecs.deleteAclsV1],
-  DescribeClientQuotas: [codecs.describeClientQuotasV1, codecs.describeClientQuotasV0],
-  AlterClientQuotas: [codecs.alterClientQuotasV1],
-  DescribeUserScramCredentials: [codecs.describeUserScramCredentialsV0],
-  AlterUserScramCredentials: [codecs.alterUserScramCredentialsV0],
+  DescribeAcls: [kafka.describeAclsV3, kafka.describeAclsV1],
+  CreateAcls: [kafka.createAclsV3, kafka.createAclsV1],
+  DeleteAcls: [kafka.deleteAclsV3, kafka.deleteAclsV1],
+  DescribeClientQuotas: [kafka.describeClientQuotasV1, kafka.describeClientQuotasV0],
+  AlterClientQuotas: [kafka.alterClientQuotasV1],
+  DescribeUserScramCredentials: [kafka.describeUserScramCredentialsV0],
+  AlterUserScramCredentials: [kafka.alterUserScramCredentialsV0],
 
   // 4 has the free space.
-  DescribeLogDirs: [codecs.describeLogDirsV4, codecs.describeLogDirsV1],
-  DescribeCluster: [codecs.describeClusterV0],
+  DescribeLogDirs: [kafka.describeLogDirsV4, kafka.describeLogDirsV1],
+  DescribeCluster: [kafka.describeClusterV0],
   ListFencedBrokers: [listFencedBrokersV2],
   // 2 has the addresses of the voters.
-  DescribeQuorum: [codecs.describeQuorumV2, codecs.describeQuorumV0],
-  UnregisterBroker: [codecs.unregisterBrokerV0],
-  UpdateFeatures: [codecs.updateFeaturesV1],
+  DescribeQuorum: [kafka.describeQuorumV2, kafka.describeQuorumV0],
+  UnregisterBroker: [kafka.unregisterBrokerV0],
+  UpdateFeatures: [kafka.updateFeaturesV1],
 }));
 
 export type ApiName = keyof typeof apis;
@@ -111,13 +115,13 @@ const offers = new WeakMap<Connection, Promise<Offer>>();
 /** Asks the broker once for each connection, with the version of ApiVersions that Kafka always answers. */
 export function fetchOffer(connection: Connection): Promise<Offer> {
   if (offers.has(connection)) return offers.get(connection)!;
-  const offer = codecs.apiVersionsV0.api
+  const offer = kafka.apiVersionsV0.api
     .async(connection, '', '')
     .catch((error: unknown) => {
       // MSK Serverless lists only versions 2 and 3.
       if (!(error instanceof platformatic.ResponseError) || error.response?.errorCode !== unsupportedVersion)
         throw error;
-      return codecs.apiVersionsV2.api.async(connection, '', '');
+      return kafka.apiVersionsV2.api.async(connection, '', '');
     })
     .then(({ apiKeys }) => apiKeys);
   offers.set(connection, offer);

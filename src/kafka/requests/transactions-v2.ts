@@ -11,7 +11,7 @@ export interface Epoch {
 /**
  * These versions tell the broker that the client knows KIP-890. Only the answer to EndTxn has another form.
  */
-export const produceV12 = defer(() =>
+export const produceV12: typeof codecs.produceV11.api = defer(() =>
   platformatic.createAPI(0, 12, codecs.produceV11.createRequest, codecs.produceV11.parseResponse),
 );
 export const endTxnV5 = defer(() =>

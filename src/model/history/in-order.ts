@@ -10,6 +10,9 @@ const maxDelayNs = 2_000_000_000;
 /** Entries are sorted in batches of this length, because sorting after each entry would be slow. */
 const batchNs = maxDelayNs / 8;
 
+/** More wait only during the final read of a long run, whose records would then fill the memory. */
+const manyEntries = 10_000;
+
 /**
  * Gives the entries of a history to a fold, sorted by time. The file is nearly sorted: log lines have the
  * time of their node, and a stall is recorded when it is over. Operations are sorted by completion, and a
@@ -21,6 +24,7 @@ export async function addInOrder(entries: Entries, fold: Pick<Fold<unknown>, 'ad
   let oldestNs = Infinity;
   let lastNs = -Infinity;
   let isSorted = true;
+  let maxPending = manyEntries;
   const compare = (a: Entry, b: Entry) => getTimeNs(a) - getTimeNs(b);
   function take(entry: Entry): void {
     const timeNs = getTimeNs(entry);
@@ -29,17 +33,34 @@ export async function addInOrder(entries: Entries, fold: Pick<Fold<unknown>, 'ad
     pending.push(entry);
     oldestNs = Math.min(oldestNs, timeNs);
     newestNs = Math.max(newestNs, timeNs);
-    if (newestNs - oldestNs < maxDelayNs + batchNs) return;
+    if (newestNs - oldestNs < maxDelayNs + batchNs && pending.length <= maxPending) return;
     if (!isSorted) pending.sort(compare);
     let done = 0;
     for (; getTimeNs(pending[done]!) <= newestNs - maxDelayNs; done++) fold.add(pending[done]!);
     pending = pending.slice(done);
+    if (pending.length > manyEntries) pending = addReadsAhead(pending, fold);
+    maxPending = pending.length + manyEntries;
     oldestNs = getTimeNs(pending[0]!);
     lastNs = getTimeNs(pending.at(-1)!);
     isSorted = true;
   }
   for await (const block of entries) for (const entry of 'type' in block ? [block] : block) take(entry);
   for (const entry of pending.sort(compare)) fold.add(entry);
+}
+
+/**
+ * Lets the records of the final read overtake the events that no checker relates to them.
+ * @returns the entries that still wait, and at least the last one
+ */
+function addReadsAhead(sorted: readonly Entry[], fold: Pick<Fold<unknown>, 'add'>): Entry[] {
+  const isRead = ({ kind }: Entry): boolean => kind === 'read' || kind === 'replica-read';
+  const mustStayAhead = (entry: Entry): boolean =>
+    entry.type === 'operation' ? !isRead(entry) : entry.kind === 'phase' || entry.kind === 'leadership';
+  // Without such an entry, -1 selects the last one.
+  const end = sorted.findIndex(mustStayAhead);
+  const overtaking = sorted.slice(0, end);
+  for (const entry of overtaking) if (isRead(entry)) fold.add(entry);
+  return [...overtaking.filter((entry) => !isRead(entry)), ...sorted.slice(end)];
 }
 
 export async function sortByTime(entries: Entries): Promise<Entry[]> {

@@ -5,32 +5,9 @@
  * Each value gets a row. Values that the workloads create (`probe-0/17`: a process and a counter) are not
  * stored, because the row identifies them. Any other value is stored as text.
  */
+
+import { createColumn } from './column.ts';
 import type { Operation, OperationOutcome } from './entry.ts';
-
-/** A growing column of numbers, 0 where nothing was written. Rows go up to 2^32 - 2. */
-export interface Column {
-  get(row: number): number;
-  set(row: number, value: number): void;
-}
-
-type NumberArray = Uint8Array | Uint16Array | Uint32Array | Float64Array;
-
-/** 4,096 rows: with longer chunks, most of the time to check a short history goes into empty memory. */
-const chunkBits = 12;
-const chunkMask = (1 << chunkBits) - 1;
-
-/** Creates a column in chunks, so that it grows without copies and empty parts need no memory. */
-export function createColumn(kind: new (length: number) => NumberArray): Column {
-  const chunks: NumberArray[] = [];
-  return {
-    get: (row) => chunks[row >>> chunkBits]?.[row & chunkMask] ?? 0,
-    set(row, value) {
-      const chunk = chunks[row >>> chunkBits] ?? new kind(1 << chunkBits);
-      chunks[row >>> chunkBits] = chunk;
-      chunk[row & chunkMask] = value;
-    },
-  };
-}
 
 export interface ValueIndex {
   /** The row of a value, the same each time. */
@@ -96,7 +73,7 @@ export function createValueIndex(): ValueIndex {
   };
 }
 
-/** The record at each offset of a partition, as one reader found it: eight bytes a record. */
+/** The record at each offset of a partition, as one reader found it. */
 export interface OffsetIndex {
   put(offset: number, value: string, leaderEpoch: number | undefined): void;
   /**
@@ -109,8 +86,8 @@ export interface OffsetIndex {
 
 export function createOffsetIndex(values: ValueIndex): OffsetIndex {
   // Both plus 1, so that 0 means none.
-  const rows = createColumn(Uint32Array);
-  const epochs = createColumn(Uint32Array);
+  const rows = createColumn();
+  const epochs = createColumn();
   let end = 0;
   return {
     put(offset, value, leaderEpoch) {
@@ -128,7 +105,7 @@ export function createOffsetIndex(values: ValueIndex): OffsetIndex {
   };
 }
 
-/** Where and when one reader first saw each record: 14 bytes a record. */
+/** Where and when one reader first saw each record. */
 export interface Sightings {
   isEmpty(): boolean;
   has(row: number): boolean;
@@ -139,9 +116,9 @@ export interface Sightings {
 
 function createSightings(values: ValueIndex): Sightings & { add(operation: Operation): void } {
   // Plus 1, so that 0 means none.
-  const offsets = createColumn(Uint32Array);
-  const partitions = createColumn(Uint16Array);
-  const timesNs = createColumn(Float64Array);
+  const offsets = createColumn();
+  const partitions = createColumn();
+  const timesNs = createColumn();
   let template: Operation | undefined;
   return {
     add(operation) {
@@ -201,13 +178,13 @@ const outcomes = [undefined, 'ok', 'fail', 'unknown'] as const;
 
 export function createWriteLedger(): WriteLedger {
   const values = createValueIndex();
-  const outcome = createColumn(Uint8Array);
-  const partition = createColumn(Uint16Array);
-  const invoked = createColumn(Float64Array);
-  const completed = createColumn(Float64Array);
+  const outcome = createColumn();
+  const partition = createColumn();
+  const invoked = createColumn();
+  const completed = createColumn();
   // Both plus 1, so that 0 means none.
-  const offset = createColumn(Uint32Array);
-  const broker = createColumn(Uint16Array);
+  const offset = createColumn();
+  const broker = createColumn();
   const errors = new Map<number, NonNullable<Operation['error']>>();
   const processes = new Map<string, string>();
   let rows = 0;

@@ -28,4 +28,16 @@ describe('sorting by time', () => {
       }),
     );
   });
+
+  it('lets a long final read overtake a stall, but not its phase, and keeps its order', async () => {
+    const reads = Array.from({ length: 30_000 }, (_, offset) =>
+      operation(offset / 6, offset / 6, { kind: 'read', offset }),
+    );
+    const [began, known] = [phase(0, 'final-read'), stall(3_000, 3_100)];
+    const sorted = await sortByTime([began, ...reads.slice(0, 18_600), known, ...reads.slice(18_600)]);
+    expect(sorted[0]).toBe(began);
+    expect(sorted.filter(({ kind }) => kind === 'read').every((each, i) => each === reads[i])).toBe(true);
+    expect(sorted).toHaveLength(reads.length + 2);
+    expect(sorted.indexOf(known)).toBeGreaterThan(sorted.indexOf(reads[18_600]!));
+  });
 });

@@ -1,10 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  createColumn,
-  createValueIndex,
-  createWriteLedger,
-} from '../../../src/model/history/write-ledger.ts';
+import { createValueIndex, createWriteLedger } from '../../../src/model/history/write-ledger.ts';
 import { failure, write } from './literals.ts';
 
 describe('values', () => {
@@ -43,16 +39,6 @@ describe('values', () => {
     const values = createValueIndex();
     const first = values.rowOf('probe-0/0');
     expect(values.rowOf('probe-0/4095')).toBe(first + 4_095);
-  });
-});
-
-describe('a column', () => {
-  it('is 0 where nothing was written, and keeps values in distant rows', () => {
-    const numbers = createColumn(Float64Array);
-    numbers.set(1_000_000, 1.5);
-    expect(numbers.get(1_000_000)).toBe(1.5);
-    expect(numbers.get(999_999)).toBe(0);
-    expect(numbers.get(99_000_000)).toBe(0);
   });
 });
 

@@ -7,6 +7,7 @@
  * later that a partition is available again.
  */
 
+import { memoizeByObject } from '../../../base/memoize.ts';
 import { placeholder } from '../../../base/secrets/names.ts';
 import { shortenText } from '../../../base/text/words.ts';
 import { findFaultDurationMs } from '../../formats/fault-duration.ts';
@@ -34,10 +35,9 @@ export function matchCells(
   const conclusive = [base, head].map((results) => filterConclusive(getFinalResults(results)));
   const subjectOf = ({ experiment, mode, run }: Result) =>
     `${experiment} ${ignoresMode ? '' : mode} ${run!.workload.probeTimeoutMs}`;
-  const cells = [...new Set(conclusive.flat().map(subjectOf))]
-    .flatMap((subject) =>
-      groupIntoCells(conclusive.map((side) => side.filter((result) => subjectOf(result) === subject))),
-    )
+  const bySubject = conclusive.map((side) => Map.groupBy(side, subjectOf));
+  const cells = [...new Set(bySubject.flatMap((side) => [...side.keys()]))]
+    .flatMap((subject) => groupIntoCells(bySubject.map((side) => side.get(subject) ?? [])))
     .sort((a, b) => (cellName(a) < cellName(b) ? -1 : 1));
   const onlyBase = cells.filter((cell) => cell.head.length === 0);
   const onlyHead = cells.filter((cell) => cell.base.length === 0);
@@ -68,11 +68,14 @@ export function cellName({ experiment, mode, headMode = mode, variant }: Cell): 
   return [experiment, mode === headMode ? mode : `${mode} -> ${headMode}`, ...variant].join(' ');
 }
 
+/** A baseline compares each of its runs with many nights. */
+const recallIdentity = memoizeByObject(getIdentity);
+
 /** @param sides the results of one experiment and mode in BASE and in HEAD */
 function groupIntoCells(sides: readonly (readonly Result[])[]) {
   const readSettings = ({ set = [] }: Result) => set.toSorted().join(' ') || '(no settings)';
   const readIdentity = Object.keys(getIdentity(sides.flat()[0]!.run!)).map(
-    (name) => (result: Result) => `${nameIdentityKey(name)} ${getIdentity(result.run!)[name] ?? 'none'}`,
+    (name) => (result: Result) => `${nameIdentityKey(name)} ${recallIdentity(result.run!)[name] ?? 'none'}`,
   );
   // A longer fault causes a longer outage, which is no regression.
   const hasOtherDurations = new Set(sides.flat().map(findFaultDurationMs)).size > 1;

@@ -76,7 +76,10 @@ export function compareFolders(
       ...each,
       ...findDamage(each.cell, listUsualOutages(each.cell, threshold)),
       comparisons: each.comparisons.map((comparison) => judged.get(comparison)!),
-      differences: findDifferences(each.cell),
+      // It compares hundreds of settings, and a baseline does not ask for it.
+      get differences() {
+        return findDifferences(each.cell);
+      },
       isAccepted: isAccepted(each.cell),
       isRepeatable,
     }),

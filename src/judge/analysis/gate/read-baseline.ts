@@ -3,8 +3,8 @@ import { UsageError } from '../../../base/errors.ts';
 import type { Results } from '../../formats/suite-json.ts';
 import { getRepeatKey } from '../../numbers/repeats.ts';
 import {
-  findFoldersWith,
   findSuiteFile,
+  findSuitesWith,
   mergeResults,
   readListedRuns,
   readResultList,
@@ -29,7 +29,7 @@ type StoredSuite = Results & { folder: string };
 
 /** The folders of all nights and shards in a folder, including those that have lost their suite.json. */
 export const findNights = (folder: string): string[] =>
-  findFoldersWith([...suiteFiles, baselineFileName], folder);
+  findSuitesWith([...suiteFiles, baselineFileName], folder);
 
 /**
  * A single night that was not made with `run --since` is returned as it is.

@@ -68,7 +68,7 @@ export const verdict = z.object({
 });
 export type CheckerVerdict = z.output<typeof verdict>;
 
-/** All checkers of a run share one ledger of its writes. The caller adds each operation to the ledger first. */
+/** All checkers of a run share one ledger. The caller adds each operation to the ledger first. */
 export type CheckerFactory = (writes: WriteLedger) => Fold<CheckerVerdict>;
 
 /** The final read is complete if the run ended after it without trouble, such as a hanging transaction. */

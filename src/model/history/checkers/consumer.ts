@@ -1,4 +1,4 @@
-import { createColumn } from '../write-ledger.ts';
+import { createColumn } from '../column.ts';
 import { defineChecker } from './checker.ts';
 
 /** States of an acknowledged write. */
@@ -11,7 +11,7 @@ const wasDelivered = 2;
  * with time to catch up. The checker cannot pass if nothing was acknowledged or nothing was delivered.
  */
 export const noUndelivered = defineChecker('no-undelivered', ({ writes, findings }) => {
-  const states = createColumn(Uint8Array);
+  const states = createColumn();
   let isAnyAcknowledged = false;
   let isAnyDelivered = false;
   return {

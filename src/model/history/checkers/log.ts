@@ -1,5 +1,5 @@
+import { createColumn } from '../column.ts';
 import type { Operation } from '../entry.ts';
-import { createColumn } from '../write-ledger.ts';
 import { defineChecker, witnessLimit } from './checker.ts';
 import { investigateLosses } from './forensics.ts';
 
@@ -14,7 +14,7 @@ const wasRead = 3;
  * acknowledged.
  */
 export const noLostWrites = defineChecker('no-lost-writes', ({ writes, finalRead, epochs }) => {
-  const states = createColumn(Uint8Array);
+  const states = createColumn();
   const counts = [0, 0, 0, 0];
   let isAnyAcknowledged = false;
   const setState = (row: number, state: number) => {
@@ -115,7 +115,7 @@ export const noReordering = defineChecker('no-reordering', ({ writes, findings }
  * skips records that Kafka marks as aborted. Each write is one finding, however many copies there are.
  */
 export const noPhantoms = defineChecker('no-phantoms', ({ writes, findings }) => {
-  const isCounted = createColumn(Uint8Array);
+  const isCounted = createColumn();
   return {
     addOperation(operation) {
       if (operation.kind !== 'read') return;

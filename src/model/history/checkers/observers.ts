@@ -1,7 +1,7 @@
 /** The producers, the running consumer and the final read have seen the same records in the same places. */
 
+import { createColumn } from '../column.ts';
 import type { Operation } from '../entry.ts';
-import { createColumn } from '../write-ledger.ts';
 import { defineChecker } from './checker.ts';
 
 /**
@@ -10,7 +10,7 @@ import { defineChecker } from './checker.ts';
  */
 export const noAbortedReads = defineChecker('no-aborted-reads', ({ writes, findings }) => {
   const { consumed } = writes;
-  const wasConsumed = createColumn(Uint8Array);
+  const wasConsumed = createColumn();
   return {
     addOperation({ kind, outcome, value }) {
       if (kind !== 'consume' && (kind !== 'produce' || outcome !== 'fail')) return;
@@ -34,7 +34,7 @@ export const noAbortedReads = defineChecker('no-aborted-reads', ({ writes, findi
  */
 export const noVanishedRecords = defineChecker('no-vanished-records', ({ writes }) => {
   const { consumed } = writes;
-  const isInLog = createColumn(Uint8Array);
+  const isInLog = createColumn();
   return {
     addOperation(operation) {
       if (operation.kind === 'read') isInLog.set(writes.rowOf(operation.value), 1);

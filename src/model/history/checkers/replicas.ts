@@ -1,5 +1,6 @@
+import { createColumn } from '../column.ts';
 import type { Operation } from '../entry.ts';
-import { createColumn, createOffsetIndex, type ValueIndex } from '../write-ledger.ts';
+import { createOffsetIndex, type ValueIndex } from '../write-ledger.ts';
 import { defineChecker } from './checker.ts';
 
 /** One record as it was read from one replica. */
@@ -106,7 +107,7 @@ function compareReplicas(values: ValueIndex, report: (finding: string, proof: Re
   const known = createReplicaRecords(values);
   /** By broker, the last record so far. */
   const last = new Map<number, ReplicaRecord>();
-  const isReported = createColumn(Uint8Array);
+  const isReported = createColumn();
 
   const reportOnce = (offset: number, finding: string, getProof: () => ReplicaRecord[]) => {
     if (isReported.get(offset) === 1) return;
@@ -147,12 +148,12 @@ function formatRecord({ broker, value, leaderEpoch, corrupted }: ReplicaRecord):
   return `broker ${broker} has ${value} from leader epoch ${leaderEpoch ?? 'unknown'}${damage}`;
 }
 
-/** One replica-read by offset, in columns: 18 bytes a record. */
+/** One replica-read by offset, in columns. */
 function createReplicaRecords(values: ValueIndex) {
   const records = createOffsetIndex(values);
-  const brokers = createColumn(Uint16Array);
-  const readAtNs = createColumn(Float64Array);
-  const corrupted = createColumn(Uint8Array);
+  const brokers = createColumn();
+  const readAtNs = createColumn();
+  const corrupted = createColumn();
   /** By broker, the process that read its replica, and the partition. */
   const readers = new Map<number, Pick<Operation, 'process' | 'partition'>>();
   return {

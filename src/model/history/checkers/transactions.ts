@@ -1,6 +1,6 @@
+import { createColumn } from '../column.ts';
 import type { Operation } from '../entry.ts';
 import { getWorkload, transactionsWorkload } from '../measures/workload.ts';
-import { createColumn } from '../write-ledger.ts';
 import { defineChecker } from './checker.ts';
 
 /**
@@ -10,7 +10,7 @@ import { defineChecker } from './checker.ts';
 export const noTornTransactions = defineChecker('no-torn-transactions', ({ writes }) => {
   /** By the number of a transaction, the rows of its records. */
   const transactions = new Map<string, number[]>();
-  const isInLog = createColumn(Uint8Array);
+  const isInLog = createColumn();
   const getNumber = ({ value }: Operation): string => value.slice(value.lastIndexOf('/'));
   return {
     addOperation(operation) {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { checkers } from '../checkers/index.ts';
-import { createColumn, type WriteLedger } from '../write-ledger.ts';
+import { createColumn } from '../column.ts';
+import type { WriteLedger } from '../write-ledger.ts';
 import { measureAvailability } from './availability.ts';
 import { combineFolds, type Fold, filterEntries, mapResult } from './fold.ts';
 import type { Lag } from './lag.ts';
@@ -140,7 +141,7 @@ export function countDroppedSends(): Fold<number> {
  * @returns null without a final read
  */
 export function countReorderedSends(writes: WriteLedger): Fold<number | null> {
-  const isSeen = createColumn(Uint8Array);
+  const isSeen = createColumn();
   /** By partition, when the latest of the records so far was sent. */
   const latestNs = new Map<number, number>();
   let reordered = 0;

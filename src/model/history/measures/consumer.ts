@@ -1,5 +1,6 @@
+import { type Column, createColumn } from '../column.ts';
 import type { Operation } from '../entry.ts';
-import { type Column, createColumn, type ValueIndex } from '../write-ledger.ts';
+import type { ValueIndex } from '../write-ledger.ts';
 import type { Fold } from './fold.ts';
 import { countOperations, isSent } from './outcomes.ts';
 import { type Stalls, stalls } from './stalls.ts';
@@ -147,7 +148,7 @@ export function countRedeliveries(values: ValueIndex): Fold<number> {
   return {
     add(entry) {
       if (entry.type !== 'operation' || entry.kind !== 'consume' || entry.offset === undefined) return;
-      const rows = delivered.getOrInsertComputed(entry.partition, () => createColumn(Uint32Array));
+      const rows = delivered.getOrInsertComputed(entry.partition, () => createColumn());
       const row = values.rowOf(entry.value) + 1;
       if (rows.get(entry.offset) === row) count++;
       else rows.set(entry.offset, row);

@@ -11,8 +11,9 @@
  * machine before a write was sent do not count. Memory grows with the length of the run, by two numbers for
  * each slice.
  */
+
+import { type Column, createColumn } from '../column.ts';
 import type { Entry, Operation } from '../entry.ts';
-import { type Column, createColumn } from '../write-ledger.ts';
 import { trackInjection } from './faults.ts';
 import type { Fold } from './fold.ts';
 import { createHistogram } from './histogram.ts';
@@ -33,7 +34,7 @@ export function measureSteadyActivity(): Fold<SteadyActivity> {
   const marks = trackInjection();
   const baseline = createHistogram();
   const before = { writes: 0, poor: 0 };
-  const [writes, poor] = [createColumn(Uint32Array), createColumn(Uint32Array)];
+  const [writes, poor] = [createColumn(), createColumn()];
   let sliceCount = 0;
   let limitNs: number | undefined;
 
