@@ -15,7 +15,9 @@ import { benchLoad } from './load.ts';
 import { benchLogs } from './logs.ts';
 import { benchLongWatch } from './long-watch.ts';
 import { benchSince, benchTrend } from './nights.ts';
+import { benchNoisyRunner } from './noisy-runner.ts';
 import { benchProbe } from './probe.ts';
+import { benchCore, benchRehearsal } from './processor-time.ts';
 import { benchRelay } from './relay.ts';
 import { benchRisks } from './risks.ts';
 import { benchScheduler } from './scheduler.ts';
@@ -30,6 +32,7 @@ const benchmarks: Record<string, Benchmark> = {
   check: benchCheck,
   commands: benchCommands,
   connections: benchConnections,
+  core: benchCore,
   gate: benchGate,
   'large-cluster': benchLargeCluster,
   load: benchLoad,
@@ -37,7 +40,9 @@ const benchmarks: Record<string, Benchmark> = {
   'long-watch': benchLongWatch,
   neighbour: (repeats, checkout) => benchNeighbour(repeats, checkout),
   'neighbour-quota': (repeats, checkout) => benchNeighbour(repeats, checkout, 'quota'),
+  'noisy-runner': benchNoisyRunner,
   probe: benchProbe,
+  rehearsal: benchRehearsal,
   relay: benchRelay,
   risks: benchRisks,
   scheduler: benchScheduler,

@@ -16,6 +16,7 @@ import {
   type Measure,
 } from '../../judge/numbers/measures.ts';
 import { listMetrics } from '../../judge/numbers/metrics.ts';
+import { getStartMs } from '../../judge/numbers/outage-parts.ts';
 import { getRecoveryTime, type RecoveryStep } from '../../judge/numbers/repeats.ts';
 
 export interface RunOfNight extends Result {
@@ -32,7 +33,7 @@ const columns = `${key}, night, suite, attempt, outcome, version, probe_timeout_
 /** A run can arrive twice, such as in a shard and in the merged night. `position` tells its copies apart. */
 const createArrivals = `
   CREATE TEMP TABLE arrived AS SELECT 0 AS position, ${columns}, '' AS identity FROM runs LIMIT 0;
-  CREATE TEMP TABLE arrived_measures AS SELECT 0 AS position, name, value, ongoing FROM measures LIMIT 0;
+  CREATE TEMP TABLE arrived_measures AS SELECT 0 AS position, * EXCLUDE (run_id) FROM measures LIMIT 0;
 `;
 
 const mergeArrivals = `
@@ -57,7 +58,8 @@ const mergeArrivals = `
   UPDATE runs SET probe_timeout_ms = merged.probe_timeout_ms
     FROM merged WHERE runs.id = merged.id AND runs.probe_timeout_ms <> merged.probe_timeout_ms;
   DELETE FROM measures WHERE run_id IN (SELECT id FROM merged);
-  INSERT INTO measures SELECT id, name, value, ongoing FROM arrived_measures JOIN merged USING (position);
+  INSERT INTO measures SELECT id, name, value, ongoing, start_ms
+    FROM arrived_measures JOIN merged USING (position);
 
   INSERT OR IGNORE INTO identities SELECT id, identity FROM merged;
   DROP TABLE arrived; DROP TABLE arrived_measures; DROP TABLE merged;
@@ -104,6 +106,7 @@ function appendMeasures(table: DuckDBAppender, position: number, run: Run): void
     table.appendVarchar(measure);
     table.appendDouble(value);
     table.appendBoolean(ongoing);
+    table.appendDouble(getStartMs(run, measure));
     table.endRow();
   };
   for (const { measure, value } of listValues(run)) append(measure, value, isOutageOngoing(run, measure));

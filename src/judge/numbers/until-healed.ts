@@ -1,6 +1,7 @@
+import { needsAllReplicas } from '../../model/cluster/min-isr.ts';
 import type { Availability } from '../../model/history/measures/windows.ts';
 import type { MeasuredRun, Run } from '../formats/run-json.ts';
-import { isMeasuredTopicFragile, listReplicatedTopics } from './fragile-topics.ts';
+import { listReplicatedTopics } from './fragile-topics.ts';
 
 export interface Unavailable {
   kind: 'writes' | 'reads' | 'admin' | 'topic';
@@ -34,19 +35,23 @@ export type Shortage =
   | { of: 'voters' | 'brokers'; lost: number; all: number }
   | { of: 'replicas'; replicationFactor: number; minIsr: number };
 
-/** What the cluster had too few of to recover by itself. */
+/**
+ * What the cluster had too few of to recover by itself.
+ * @param lostNodes by default, those of the first fault
+ */
 export function findShortage(
   run: Pick<Run, 'mode' | 'cluster' | 'faults' | 'workload'>,
+  lostNodes: readonly string[] = run.faults[0]?.nodes ?? [],
 ): Shortage | undefined {
-  const { mode, cluster, faults, workload } = run;
+  const { mode, cluster, workload } = run;
   const count = (role: string): { lost: number; all: number } => {
     const nodes = cluster.nodes.filter(({ roles }) => roles.includes(role));
-    return { lost: nodes.filter(({ name }) => faults[0]?.nodes.includes(name)).length, all: nodes.length };
+    return { lost: nodes.filter(({ name }) => lostNodes.includes(name)).length, all: nodes.length };
   };
   const [voters, brokers] = [count(mode === 'zk' ? 'zookeeper' : 'controller'), count('broker')];
   if (voters.lost > 0 && 2 * voters.lost >= voters.all) return { of: 'voters', ...voters };
-  const { replicationFactor = 0, minIsr = 0 } = workload;
-  if (isMeasuredTopicFragile(run)) return { of: 'replicas', replicationFactor, minIsr };
+  const { replicationFactor = Infinity, minIsr = 0 } = workload;
+  if (needsAllReplicas({ replicationFactor, minIsr })) return { of: 'replicas', replicationFactor, minIsr };
   return brokers.lost > 1 ? { of: 'brokers', ...brokers } : undefined;
 }
 

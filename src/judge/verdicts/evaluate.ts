@@ -9,6 +9,7 @@ import { readHeader, readHistoryInBlocks } from '../formats/read-history.ts';
 import { parseRunFacts } from '../formats/run-facts.ts';
 import { type MeasuredRun, type Run, runSchemaVersion } from '../formats/run-json.ts';
 import { measureHistory } from '../numbers/measure-history.ts';
+import { markNodeStarts } from '../numbers/node-starts.ts';
 import { buildTimeline, type Timeline } from '../numbers/timeline.ts';
 import { decideRun } from './decide-run.ts';
 import { judgeExpectations } from './expectations.ts';
@@ -43,16 +44,17 @@ export async function evaluate(historyPath: string, tracked?: Fold<Timeline>): P
     options,
     tracked,
   );
-  const unexplained: MeasuredRun = {
+  const unexplained = markNodeStarts<MeasuredRun>({
     schema: runSchemaVersion,
     experiment: header.experiment,
     startedAt: header.startedAt,
     ...facts,
     ...measured,
     harness: { ...measured.harness, ...harness },
-  };
+  });
   const explainedOutages = explainOutages(unexplained, listJudgedOutages(unexplained));
-  const run = { ...unexplained, ...(explainedOutages && { explainedOutages }) };
+  const explained = { ...unexplained, ...(explainedOutages && { explainedOutages }) };
+  const run = findJob(explained)?.revise?.(explained) ?? explained;
   // The limits of a watch are in its checks, and not in the experiment that carries it.
   const judged = judgeExpectations(
     getCircumstances(run).isUsersCluster ? [] : addObjectives(expectations, run),

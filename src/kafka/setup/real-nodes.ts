@@ -3,36 +3,57 @@
 import { listHosts, listLagging } from '../../model/cluster/description.ts';
 import { isOtherService } from '../../model/cluster/provider.ts';
 import { isHidden } from './check-values.ts';
+import { findCoordination } from './coordination.ts';
+import { type Deployment, isBroker, isController } from './deployment.ts';
 import type { CopyOrigin } from './origin.ts';
 import type { SetupFiles } from './setup-files.ts';
-import type { StrimziCluster } from './strimzi/kafka.ts';
+import type { NodePool, StrimziCluster } from './strimzi/kafka.ts';
 
 export interface RealNodes extends Partial<CopyOrigin['cluster']> {
   brokers?: number | undefined;
+  /** With a deployment, each node is one of the `pools`. */
+  deployedBy?: Deployment['tool'];
 }
 
 export function findRealNodes(files: SetupFiles): RealNodes {
   const { brokerConfig, partitions = [], origin, provider } = files;
-  const { settings = {}, cluster, managed } = brokerConfig ?? {};
+  const { settings = {}, cluster, managed, deployment } = brokerConfig ?? {};
   const logDirs = settings['log.dirs'] ?? settings['log.dir'];
   const racks = files.racks ?? origin?.cluster.racks ?? brokerConfig?.racks ?? {};
   const ids = new Set(Object.keys(racks));
   for (const partition of partitions) for (const id of listHosts(partition)) ids.add(id);
-  const { mode = cluster?.mode ?? managed?.mode, voters } = findCoordination(settings);
+  const described = cluster ?? managed ?? deployment;
+  const { mode = described?.mode, voters } = deployment ?? findCoordination(settings);
+  const deployedPools = deployment && listPools(deployment);
   return {
     // Only Apache Kafka has a broker configuration, so the clients' address is then of another cluster.
     ...(isOtherService(provider) && !brokerConfig && { otherService: provider }),
-    version: cluster?.version ?? managed?.version,
+    version: described?.version,
     mode,
-    brokers: cluster?.brokers ?? managed?.brokers ?? (ids.size || undefined),
+    brokers: described?.brokers ?? (ids.size || undefined),
     voters: countVoters(cluster) || voters,
     combined: listVoterIds(settings).filter((id) => ids.has(id)),
-    pools: cluster?.pools,
-    ...(logDirs && !isHidden('log.dirs', logDirs) && { hasLogsInTmp: hasLogsInTmp(settings) }),
+    pools: cluster?.pools ?? deployedPools,
+    ...(deployment && { deployedBy: deployment.tool }),
+    ...(logDirs &&
+      !deployedPools &&
+      !isHidden('log.dirs', logDirs) && { hasLogsInTmp: hasLogsInTmp(settings) }),
     logDirectories: cluster?.logDirectories ?? countLogDirectories(settings),
     ...origin?.cluster,
     racks,
   };
+}
+
+/** @returns undefined if the storage of a node is unknown */
+function listPools({ nodes }: Deployment): NodePool[] | undefined {
+  if (nodes.some(({ isEphemeral }) => isEphemeral === undefined)) return undefined;
+  return nodes.map((node) => ({
+    name: node.name,
+    replicas: 1,
+    isBroker: isBroker(node),
+    isController: isController(node),
+    isEphemeral: node.isEphemeral!,
+  }));
 }
 
 export const countVoters = (cluster: StrimziCluster | undefined): number | undefined =>
@@ -50,23 +71,6 @@ export function countLogDirectories(settings: Readonly<Record<string, string>>):
 
 export const hasLogsInTmp = (settings: Readonly<Record<string, string>>): boolean =>
   /(^|,)\s*\/tmp(\/|,|$)/.test(settings['log.dirs'] ?? settings['log.dir'] ?? '');
-
-/** What the settings of one broker say about the controllers or ZooKeeper. */
-export function findCoordination(
-  settings: Readonly<Record<string, string>>,
-): Pick<RealNodes, 'mode' | 'voters'> {
-  const count = (key: string): number | undefined =>
-    isHidden(key, settings[key] ?? '') ? undefined : settings[key]?.match(/[^\s,][^,]*/g)?.length;
-  // A single address is often a DNS name for all servers, so it says nothing about their number.
-  const countAddresses = (key: string): number | undefined => (count(key) === 1 ? undefined : count(key));
-  const roles = settings['process.roles']?.trim();
-  if (!roles)
-    return settings['zookeeper.connect'] ? { mode: 'zk', voters: countAddresses('zookeeper.connect') } : {};
-  return {
-    mode: roles.includes('broker') && roles.includes('controller') ? 'kraft-combined' : 'kraft',
-    voters: count('controller.quorum.voters') ?? countAddresses('controller.quorum.bootstrap.servers'),
-  };
-}
 
 /** A broker is in neither set if the files do not tell. */
 export interface BrokerStates {

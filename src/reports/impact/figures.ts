@@ -2,6 +2,7 @@
  * What every answer says besides the outages: the recovery time, the errors, and the latency. Each function
  * takes one run, or its repetitions. report.html uses them too, so they need no schemas.
  */
+
 import { sum } from 'd3-array';
 import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
@@ -13,6 +14,7 @@ import {
 } from '../../judge/numbers/recovery-time.ts';
 import { computeSpread, formatSpreadParts } from '../../judge/numbers/repeats.ts';
 import { hasEffect, touchesKafka } from '../../model/history/fault-effects.ts';
+import { getLongestOutage } from '../../model/history/measures/outages.ts';
 
 type MeasuredRun = Omit<Run, 'cluster'>;
 
@@ -42,6 +44,14 @@ export function formatRecovery(
 export function formatStart(runs: readonly MeasuredRun[]): string | undefined {
   const times = runs.flatMap((run) => measureStartMs(run) ?? []);
   return times.length === 0 ? undefined : formatDuration(computeMedianInterval(times).median);
+}
+
+/** For tables that have no room for the second part of an outage; undefined if no outage has one. */
+export function describeStartInOutages(runs: readonly MeasuredRun[]): string | undefined {
+  const findMs = (read: (run: MeasuredRun) => Run['admin']): number =>
+    computeSpread(runs.flatMap((run) => read(run) ?? []).map(getLongestOutage))?.startMs ?? 0;
+  const ms = findMs((run) => run.produce) || findMs((run) => run.consume) || findMs((run) => run.admin);
+  return ms === 0 ? undefined : `the outage lasted another ${formatDuration(ms)}, while nodes were starting`;
 }
 
 /** By name, the most frequent first. */

@@ -25,8 +25,7 @@ import { formatOutage as formatLongestOutage } from '../../../model/history/meas
 import type { Window } from '../../../model/history/measures/windows.ts';
 import { describeNoOutage, getJudgedReads, listGroupWaits } from '../checks/judgement.ts';
 import type { UpgradeReport } from '../checks/rehearsal.ts';
-import { describeTime } from '../checks/step-names.ts';
-import { findStep } from '../checks/steps.ts';
+import { locateOutage } from '../checks/steps.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { endSentence } from './verdict.ts';
 
@@ -35,9 +34,11 @@ export function writeImpact({ run, steps }: UpgradeReport, request: UpgradeReque
   const { maxOutageMs, beforeAfter } = request;
   const limits = listLimits({ ...run, consume: getJudgedReads(run) });
   const { produce, safety } = run;
-  const where = (outage: Window) => describeTime(findStep(outage, steps, run));
+  const where = (outage: Window) => locateOutage(outage, steps, run);
+  const describeLimit = (limitMs: number): string =>
+    run.objectives?.forcesOutage ? 'unavoidable with a single broker' : `limit ${formatDuration(limitMs)}`;
   const describe = (outage: Window, limitMs = maxOutageMs) =>
-    `unavailable for ${formatWindow(outage)} ${where(outage)} (limit ${formatDuration(limitMs)})`;
+    `unavailable for ${formatWindow(outage)} ${where(outage)} (${describeLimit(limitMs)})`;
   const describeWait = (wait: Window): string => {
     const restarts = steps.filter(
       ({ node, fromMs, toMs }) =>

@@ -52,11 +52,12 @@ export function rollingUpgrade(request: UpgradeOptions): ExperimentInput {
     suites: [],
     ...(mode === 'zk' && { settings: keepProtocol(from) }),
     workload: rehearsalWorkload,
+    warmUpAtMostMs: patientWarmUpMs,
     ...(topics !== undefined && { topic: usualTopic }),
     method: [
       ...(topics === undefined ? [] : [{ do: 'seed' as const, topics }]),
       ...createMethod(planRollingUpgrade(request), { meanwhile, isCompared: topics !== undefined }),
-      { do: 'wait', durationMs: 5_000 },
+      awaitAftermath,
     ],
     expectations: [
       ...upgradeExpectations(maxOutageMs),
@@ -70,6 +71,12 @@ export const rehearsalWorkload = {
   newClients: { intervalMs: 1_000 },
   past: {},
 };
+
+/** With TLS and a service, a cluster is slow for longer. An outage after the warm-up costs the rehearsal. */
+export const patientWarmUpMs = 60_000;
+
+/** With the recovery, it lasts a session timeout: only then is a broker fenced that fails at the end. */
+export const awaitAftermath = { do: 'wait', durationMs: 5_000 } as const;
 
 /** With the user's own topics in the cluster, the measured one need not stand for them. */
 export const usualTopic = { replicationFactor: 3, config: { 'min.insync.replicas': '2' } };
@@ -94,14 +101,23 @@ export function useOwnProtocol(
 }
 
 /** With two brokers, a topic can be written during a restart only if one in-sync replica is enough. */
-export function fitToTwoBrokers(experiment: Experiment): Experiment {
+export function fitToFewBrokers(usual: Experiment, brokers = 3): Experiment {
+  if (brokers >= 3) return usual;
+  const experiment = brokers === 1 ? expectOutages(usual) : usual;
   const config = { 'min.insync.replicas': '1' };
   if (experiment.topic.replicationFactor !== undefined)
-    return { ...experiment, topic: { ...experiment.topic, replicationFactor: 2, config } };
+    return { ...experiment, topic: { ...experiment.topic, replicationFactor: brokers, config } };
   // The test topic stands for the user's topics here, so the user's defaults override these.
-  const broker = { 'default.replication.factor': '2', ...config, ...experiment.settings.broker };
+  const broker = { 'default.replication.factor': `${brokers}`, ...config, ...experiment.settings.broker };
   return { ...experiment, settings: { ...experiment.settings, broker } };
 }
+
+/** Each restart of a single broker is an outage. The records and the final state are still judged. */
+const expectOutages = (experiment: Experiment): Experiment => ({
+  ...experiment,
+  forcesOutage: true,
+  expectations: experiment.expectations.filter(({ measure }) => measure !== 'topics.fragile'),
+});
 
 export const unchangedInventory = {
   name: 'topics, configurations, offsets and ACLs are unchanged',

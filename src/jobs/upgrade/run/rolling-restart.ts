@@ -1,23 +1,18 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { EnvironmentError } from '../../../base/errors.ts';
 import { waitUntil } from '../../../base/promises.ts';
 import type { NodeChange } from '../../../model/cluster/abilities/processes.ts';
-import { waitUntilServing } from '../../../model/cluster/node-start.ts';
 import { findDownNodes } from '../../../model/cluster/process-life.ts';
-import { findNodes, type Node } from '../../../model/cluster/topology.ts';
+import type { Node } from '../../../model/cluster/topology.ts';
 import type { StepFailure } from '../../../runner/steps/step.ts';
+import {
+  findOutOfSync,
+  inSyncWithinMs,
+  pollMs,
+  restartUntilInSync,
+  restartUntilServing,
+} from './await-node.ts';
+import { restartUntilUndisturbed } from './repeat-restart.ts';
 import type { UpgradeAction, UpgradeContext } from './upgrade-context.ts';
-
-const pollMs = 100;
-/** How long replicas may take to get back in sync. Brokers have little to catch up on here. */
-const inSyncWithinMs = 120_000;
-/**
- * How long all replicas must stay in sync before the next restart, so that the metadata observer sees it too.
- */
-const inSyncForMs = 1_000;
-const restartDelayMs = 1_000;
-/** Longer than a ZooKeeper session survives its broker. */
-const brokerIdTakenForMs = 60_000;
 
 interface RestartOptions {
   /**
@@ -36,6 +31,8 @@ interface RestartOptions {
    * broker. With this function, that broker first restarts as it is, as after a crash, and then it is called.
    */
   afterHandover?: ((node: Node) => Promise<void>) | undefined;
+  /** Whether a rehearsal may undo a restart that a busy machine has disturbed, and repeat it. */
+  isRepeatable?: boolean;
 }
 
 /**
@@ -49,7 +46,7 @@ export async function restartOneByOne(
   nodes: readonly Node[],
   change: NodeChange,
   { result, ...action }: Pick<UpgradeAction, 'what' | 'kafka' | 'phase' | 'command'> & { result: string },
-  { continueAfterMs, downNodesFirst = false, afterEach, afterHandover }: RestartOptions = {},
+  { continueAfterMs, downNodesFirst = false, afterEach, afterHandover, isRepeatable }: RestartOptions = {},
 ): Promise<void> {
   const { cluster, signal } = context;
   const downNodes = downNodesFirst ? await findDownNodes(cluster, nodes) : [];
@@ -59,9 +56,7 @@ export async function restartOneByOne(
     if (!downNodes.includes(node)) await waitForPeers(context, node);
     const isLastBroker = order.length > 1 && node === order.at(-1) && node.roles.includes('broker');
     if (afterHandover && isLastBroker && (await context.activeController())?.name === node.name) {
-      await cluster.replacement.exchange(node, {});
-      await restartUntilServing(context, node);
-      await waitUntilInSync(context, `${node.name} restarted`);
+      await restartUntilInSync(context, node, {});
       await afterHandover(node);
     }
     await cluster.replacement.exchange(node, change);
@@ -80,7 +75,10 @@ export async function restartOneByOne(
   };
   for (const node of order) {
     signal.throwIfAborted();
-    await restart(node).catch((error: StepFailure) => {
+    const restarted = isRepeatable
+      ? restartUntilUndisturbed(context, node, () => restart(node))
+      : restart(node);
+    await restarted.catch((error: StepFailure) => {
       signal.throwIfAborted();
       error.failedNode = node.name;
       throw error;
@@ -115,52 +113,4 @@ async function waitForPeers({ cluster, signal }: UpgradeContext, node: Node): Pr
   if (await waitUntil(areAllServing, { atMostMs: inSyncWithinMs, pollMs, signal })) return;
   const names = downNodes.map(({ name }) => name).join(', ');
   throw new EnvironmentError(`cannot restart ${node.name} while ${names} is down`);
-}
-
-/**
- * Starts a broker again if it exits because ZooKeeper still has the session of its killed predecessor, as a
- * supervisor such as systemd would.
- */
-async function restartUntilServing({ cluster, signal }: UpgradeContext, node: Node): Promise<void> {
-  const canBeTaken = node.roles.includes('broker') && cluster.coordinatedBy(node) !== 'quorum';
-  const until = performance.now() + brokerIdTakenForMs;
-  for (;;) {
-    try {
-      return await waitUntilServing(node, (end) => cluster.logs.follow(node, end), { signal });
-    } catch (error) {
-      signal.throwIfAborted();
-      if (!canBeTaken || performance.now() >= until) throw error;
-      await sleep(restartDelayMs, undefined, { signal });
-      await cluster.processes.start(node);
-    }
-  }
-}
-
-/**
- * @param event what happened before, for the error: "broker-1 restarted"
- * @throws EnvironmentError if replicas are still out of sync after two minutes
- */
-export async function waitUntilInSync(context: UpgradeContext, event: string): Promise<void> {
-  const outOfSync = await findOutOfSync(context, event, inSyncWithinMs);
-  if (outOfSync !== undefined) throw new EnvironmentError(outOfSync);
-}
-
-/**
- * Waits until all replicas are in sync.
- * @returns an error message with the first out-of-sync partitions after `atMostMs`
- */
-async function findOutOfSync(
-  { admin, cluster, signal }: UpgradeContext,
-  event: string,
-  atMostMs: number,
-): Promise<string | undefined> {
-  const brokers = findNodes(cluster.topology, 'broker').length;
-  let outOfSync: string[] | undefined;
-  const isInSync = async () => {
-    outOfSync = await admin.outOfSync(brokers).catch(() => undefined);
-    return outOfSync?.length === 0;
-  };
-  if (await waitUntil(isInSync, { atMostMs, forMs: inSyncForMs, pollMs, signal })) return undefined;
-  const partitions = outOfSync?.slice(0, 3).join(', ') ?? 'no broker responds to metadata requests';
-  return `replicas still out of sync ${atMostMs / 1_000} s after ${event}: ${partitions}`;
 }

@@ -1,21 +1,15 @@
 /** Translates Strimzi's Kafka resource into the settings that the operator gives to the brokers. */
 
-import { sum } from 'd3-array';
+import { least, sum } from 'd3-array';
 import { z } from 'zod';
 import { UsageError } from '../../../base/errors.ts';
 import type { YamlDocument } from '../../../base/text/parse-yaml.ts';
 import type { StandingMode } from '../../../model/cluster/mode.ts';
-import type { BrokerSettings } from '../broker-properties.ts';
+import { type BrokerSettings, readGracePeriod } from '../broker-properties.ts';
+import { count, flag, optionalMap, parseResource } from '../yaml-fields.ts';
 import { isIgnoredByStrimzi } from './ignored-settings.ts';
-import {
-  clusterLabel,
-  configSchema,
-  findResources,
-  metadataSchema,
-  misplaced,
-  optionalMap,
-  parseResource,
-} from './resources.ts';
+import { mergesTemplates } from './releases.ts';
+import { clusterLabel, configSchema, findResources, metadataSchema, misplaced } from './resources.ts';
 import { type OperatorStatus, readOperatorStatus, statusSchema } from './status.ts';
 
 /**
@@ -55,9 +49,6 @@ export type NodePool = z.output<typeof nodePoolSchema>;
 
 const zookeeperTimeout = /^(tickTime|(init|sync)Limit|(min|max)SessionTimeout)$/;
 
-const count = z.string().regex(/^\d+$/, 'must be a whole number').transform(Number);
-const flag = z.enum(['true', 'false']).transform((text) => text === 'true');
-
 const listenerSchema = z.object({
   name: z.string(),
   port: count,
@@ -76,6 +67,10 @@ type Listener = z.output<typeof listenerSchema>;
 const volumeSchema = z.object({ type: z.string().optional() });
 const storageSchema = optionalMap(volumeSchema.extend({ volumes: optionalMap(z.array(volumeSchema)) }));
 
+const templateSchema = optionalMap(
+  z.object({ pod: optionalMap(z.object({ terminationGracePeriodSeconds: optionalMap(count) })) }),
+);
+
 const kafkaSchema = z.object({
   metadata: metadataSchema.extend({ generation: z.string().optional() }),
   spec: z.object({
@@ -88,6 +83,7 @@ const kafkaSchema = z.object({
       authorization: optionalMap(z.object({ type: z.string() })),
       rack: z.unknown().optional(),
       tieredStorage: z.unknown().optional(),
+      template: templateSchema,
       config: configSchema,
     }),
     zookeeper: optionalMap(
@@ -105,6 +101,7 @@ const poolSchema = z.object({
     replicas: count,
     roles: z.array(z.enum(['broker', 'controller'])),
     storage: storageSchema,
+    template: templateSchema,
   }),
 });
 
@@ -125,7 +122,8 @@ export function readStrimziKafka(
   const { metadata, spec, status } = all[0];
   const { listeners, authorization, tieredStorage, config = {} } = spec.kafka;
   const version = status?.kafkaVersion ?? spec.kafka.version;
-  const ignored = Object.keys(config).filter((name) => isIgnoredByStrimzi(name, version));
+  const operator = readOperatorStatus(status, metadata.generation);
+  const ignored = Object.keys(config).filter((name) => isIgnoredByStrimzi(name, { version, operator }));
   const poolResources = findResources(documents, 'KafkaNodePool')
     .map((resource) => parseResource(poolSchema, resource))
     .filter((pool) => (pool.metadata.labels?.[clusterLabel] ?? metadata.name) === metadata.name);
@@ -134,6 +132,12 @@ export function readStrimziKafka(
   const logDirectories = Math.max(
     ...(pools.length > 0 ? ofBrokers : [spec.kafka]).map(({ storage }) => storage?.volumes?.length ?? 1),
   );
+  const stopTimeouts = (ofBrokers.length > 0 ? ofBrokers : [spec.kafka]).map(({ template }) => {
+    const isInherited = mergesTemplates(operator?.version, version) ? !template?.pod : !template;
+    return readGracePeriod(
+      (isInherited ? spec.kafka.template : template)?.pod?.terminationGracePeriodSeconds,
+    );
+  });
   const hasZooKeeper = Boolean(spec.zookeeper) && metadata.annotations?.['strimzi.io/kraft'] !== 'enabled';
   const allPools = [
     ...(pools.length > 0 ? pools : toImplicitPool('kafka', 'broker', spec.kafka)),
@@ -157,6 +161,7 @@ export function readStrimziKafka(
       ...(authorization !== undefined && { 'authorizer.class.name': authorization.type }),
       ...(Boolean(tieredStorage) && { 'remote.log.storage.system.enable': 'true' }),
     },
+    stopTimeout: least(stopTimeouts, ({ ms }) => ms),
     cluster: {
       name: metadata.name,
       version,
@@ -171,7 +176,7 @@ export function readStrimziKafka(
       ...(hasZooKeeper && { mode: 'zk', zookeepers: spec.zookeeper?.replicas }),
       ...(timeouts.length > 0 && { zookeeperTimeouts: Object.fromEntries(timeouts) }),
       ignored,
-      operator: readOperatorStatus(status, metadata.generation),
+      operator,
     },
   };
 }
