@@ -16,8 +16,10 @@ export function formatLongDuration(ms: number): string {
 }
 
 /** "about 12 min". No estimate is good to the second. */
-export const formatEstimate = (ms: number): string =>
-  `about ${ms < 100_000 ? '1 min' : formatLongDuration(ms)}`;
+export function formatEstimate(ms: number): string {
+  if (ms <= 50_000) return `about ${10 * Math.max(1, Math.ceil(ms / 10_000))} s`;
+  return `about ${ms < 100_000 ? '1 min' : formatLongDuration(ms)}`;
+}
 
 /** Twenty times as fast as `toLocaleString`, but slow to create. */
 const getCountFormat = once(() => new Intl.NumberFormat('en'));
