@@ -20,6 +20,14 @@ test('each bug has a history or runs live, unless it is a race or a known miss',
   expect(bugs.filter((name) => !proved.includes(name))).toEqual([]);
 });
 
+test('each fix has a history or runs live, unless its bug is a race or a known miss', () => {
+  const proved = [...listRecorded(), ...liveCorrectCases.map(([name]) => name)];
+  const fixes = Object.entries(cases).flatMap(([name, { race, miss }]) =>
+    `${name}-fixed` in cases && !race && !miss ? `${name}-fixed` : [],
+  );
+  expect(fixes.filter((name) => !proved.includes(name))).toEqual([]);
+});
+
 test('each library has a live run', () => {
   const live = [
     ...[...liveBugs, ...liveCorrectCases.map(([name]) => name)].map((name) => cases[name]!.library),

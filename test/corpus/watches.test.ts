@@ -29,6 +29,10 @@ test.for(listRecordedWatches())('the watch of %s gets its true answer', async (i
   if (id in wording) expect(run.change!.findings.map(({ text }) => text).join('\n')).toMatch(wording[id]!);
 });
 
+test('each change has a history', () => {
+  expect(listRecordedWatches().toSorted()).toEqual(changes.map(({ id }) => id).toSorted());
+});
+
 test('the watches have at most 2 MB', () => {
   const bytes = listRecordedWatches().reduce((sum, id) => sum + statSync(getWatchPath(id)).size, 0);
   expect(bytes).toBeLessThanOrEqual(2_000_000);

@@ -6,13 +6,11 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { listRecordedWatches } from '../../corpus/watches.ts';
 import { compose } from '../attached/projects.ts';
 import { changes } from './changes/index.ts';
 import { discardCluster, tryChange } from './try-change.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'in-use-answers-'));
-const recorded = listRecordedWatches();
 
 afterAll(async () => {
   await discardCluster();
@@ -20,7 +18,7 @@ afterAll(async () => {
 });
 
 describe.skipIf('missing' in compose)('watch', () => {
-  for (const change of changes.filter(({ id, staysLive }) => staysLive || !recorded.includes(id)))
+  for (const change of changes.filter(({ staysLive }) => staysLive))
     test(`${change.id}: ${change.name}`, async () => {
       const { mistakes, answer } = await tryChange(change, folder);
       expect(mistakes, `${change.why}\nIt printed: ${answer.firstLine}\n`).toEqual([]);

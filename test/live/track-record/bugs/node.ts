@@ -14,7 +14,8 @@ export const node: Bug[] = [
     experiment: 'all-brokers-crash',
     broken: ['no-stuck-partition'],
     causes: ['consumer-stopped'],
-    fix: { version: '2.2.4', otherCauses: ['slow-rebalance'] },
+    // Its log shows that it waits for up to 13 s before it restarts the consumer.
+    fix: { version: '2.2.4', otherCauses: ['slow-rebalance', 'backoff'] },
   },
   {
     id: 'kafkajs-133',
