@@ -3,23 +3,28 @@
  * connection offers.
  */
 
-import { type Connection, ResponseError } from '@platformatic/kafka';
-import * as kafka from '@platformatic/kafka/apis';
+import type { Connection } from '@platformatic/kafka';
+import type * as Codecs from '@platformatic/kafka/apis';
+import { defer } from '../../base/defer.ts';
 import { joinWithOr } from '../../base/text/words.ts';
 import { electLeadersV2 } from './elect-leaders.ts';
 import { listFencedBrokersV2 } from './fenced-brokers.ts';
+import { codecs, platformatic } from './libraries.ts';
 import { listGroupsV1, offsetFetchV3, offsetFetchV5 } from './old-group-requests.ts';
 import { rawFetchV4, rawFetchV11, rawFetchV13 } from './raw-fetch.ts';
 import { rawProduceV3, rawProduceV7 } from './raw-produce.ts';
 import { describeShareGroupOffsetsV1 } from './share-offsets.ts';
 import { streamsGroupDescribeV0 } from './streams-groups.ts';
 
+/** The declarations that the compiler writes for this file need a name for the types of the table. */
+const kafka: typeof Codecs = codecs;
+
 /**
  * The versions that kafka-chaos speaks, the best first. An older version takes the same arguments, and its
  * response has a placeholder for each field that it lacks. A broker offers a range of versions, so only those
  * are listed that add something that kafka-chaos uses.
  */
-const apis = {
+const apis = defer(() => ({
   // 7 allows topics with zstd.
   Produce: [kafka.produceV9, kafka.produceV7, kafka.produceV3],
   ProduceBatch: [rawProduceV7, rawProduceV3],
@@ -84,7 +89,7 @@ const apis = {
   DescribeQuorum: [kafka.describeQuorumV2, kafka.describeQuorumV0],
   UnregisterBroker: [kafka.unregisterBrokerV0],
   UpdateFeatures: [kafka.updateFeaturesV1],
-} as const;
+}));
 
 export type ApiName = keyof typeof apis;
 type Send<Name extends ApiName> = (typeof apis)[Name][0]['api']['async'];
@@ -114,7 +119,8 @@ export function fetchOffer(connection: Connection): Promise<Offer> {
     .async(connection, '', '')
     .catch((error: unknown) => {
       // MSK Serverless lists only versions 2 and 3.
-      if (!(error instanceof ResponseError) || error.response?.errorCode !== unsupportedVersion) throw error;
+      if (!(error instanceof platformatic.ResponseError) || error.response?.errorCode !== unsupportedVersion)
+        throw error;
       return kafka.apiVersionsV2.api.async(connection, '', '');
     })
     .then(({ apiKeys }) => apiKeys);
@@ -184,9 +190,13 @@ export async function chooseVersion<Name extends ApiName>(
 export function createUnsupportedError(name: ApiName, missing: string): Error {
   const { key, version } = listVersions(name)[0]!;
   const message = `the broker does not support ${missing}`;
-  return Object.assign(new ResponseError(key, version, { '/': [unsupportedVersion, message] }, undefined), {
-    message,
-  });
+  const error = new platformatic.ResponseError(
+    key,
+    version,
+    { '/': [unsupportedVersion, message] },
+    undefined,
+  );
+  return Object.assign(error, { message });
 }
 
 /** @throws ResponseError if the response has an error, or the broker does not offer the request */
