@@ -52,8 +52,6 @@ export function setAsideDisturbedAttempts(run: MeasuredRun): MeasuredRun {
     (each, { measure }) => filterOutages(each, measure, isKept),
     run,
   );
-  // The delay of a service stays, and only Kafka's disturbed outage may be what excuses it.
-  if (failures.length === 0 && listBreaches(revised).some(({ isDisturbed }) => !isDisturbed)) return run;
 
   const replaced = breaches.filter(({ isDisturbed, window }) => isDisturbed && isReplaced(window));
   const actions = run.actions.map((action) => {

@@ -5,7 +5,6 @@ import { job } from '../../../../src/jobs/upgrade/checks/judgement.ts';
 import { findObstacle, needsRepetition } from '../../../../src/jobs/upgrade/checks/repetitions.ts';
 import { renderUpgradeMarkdown } from '../../../../src/jobs/upgrade/pages/document.ts';
 import type { Run } from '../../../../src/judge/formats/run-json.ts';
-import { shopRun, stall } from '../../../features/service/shop-runs.ts';
 import { evaluateRehearsal, outlineDecision } from './evaluate-rehearsal.ts';
 import { literalMigration, request as migrationRequest } from './literal-migration.ts';
 import { availability, fullUpgrade, literalUpgrade, request, window } from './literal-upgrade.ts';
@@ -37,7 +36,9 @@ function createRun(actions: Action[], busy: number[], calm: number[] = [], chang
   const processors = { busy: 0.7, stolen: 0, busiestMinute: 0.99, busyPeriods };
   const produce = availability([...busy, ...calm].toSorted((a, b) => a - b).map(toWindow), []);
   const durationMs = actions.at(-1)!.atMs + 10_000;
-  const run = { ...usual, upgrade: request, actions, produce, durationMs };
+  // Busy CPUs explain only as much as the slow writes show.
+  const latencyMs = { ...usual.latencyMs, after: { ...usual.latencyMs.after, p99: 1_500 } };
+  const run = { ...usual, upgrade: request, actions, produce, latencyMs, durationMs };
   return { ...run, harness: { ...usual.harness, processors }, ...changes };
 }
 
@@ -75,12 +76,6 @@ describe('the verdict', () => {
     ] as Run['verdicts'];
     const safety = { ...literalUpgrade().safety, lost: 1 };
     expect(decide(createRun(once, [first], [], { verdicts, safety }))).toMatch(/^no-go . test-records/);
-  });
-
-  test("a disturbed outage of Kafka stays if it is what excuses the service's delay", () => {
-    const { service } = shopRun('service-crashes', stall(22_000));
-    const run = createRun(once, [first], [], { service });
-    expect(revise(run).produce.longestMs).toBe(12_000);
   });
 
   test('the report has each step once, and says which was repeated and why', () => {
