@@ -1,7 +1,6 @@
 /** Tries whether the engine can cause the faults of a plan, before any cluster boots. */
 import { EnvironmentError } from '../base/errors.ts';
 import { connectEngine, type EngineConnection, reachEngine } from '../drivers/docker/engine/engine.ts';
-import { findMissingAbilities } from '../drivers/docker/engine/traits.ts';
 import { prepareEnvironment } from '../drivers/docker/environment.ts';
 import {
   findToxiproxyImage,
@@ -17,7 +16,7 @@ import type { MissingAbilities } from '../model/cluster/abilities/index.ts';
 import type { WantedCluster } from '../model/cluster/wanted-cluster.ts';
 import { listClusterNeeds } from '../runner/participants/index.ts';
 import { type EquippedExperiment, type Planned, type PlanOptions, plan } from '../runner/suite/plan.ts';
-import type { Surroundings } from './ask-engine.ts';
+import { askEngineForLimits, type Surroundings } from './ask-engine.ts';
 
 /**
  * Plans as `plan` does, and also skips or refuses the experiments whose faults the engine cannot cause.
@@ -35,12 +34,13 @@ export async function planForEngine(
   } catch {
     // The second plan throws the same error, after it has said what it skips.
   }
-  const missingOnEngine = { ...cluster.missingOnEngine, ...(await tryFaults(draft, cluster, surroundings)) };
+  const ofKernel = await tryFaults(draft, cluster, surroundings);
+  const missingOnEngine = { ...(await askEngineForLimits(draft, cluster)), ...ofKernel };
   return plan(experiments, { ...cluster, missingOnEngine }, options);
 }
 
 /**
- * @returns why the engine lacks needs of these runs; undefined if a dry run cannot tell
+ * @returns why the engine's kernel lacks needs of these runs; undefined if a dry run cannot tell
  * @throws EnvironmentError if the engine does not work
  */
 export async function tryFaults(
@@ -69,8 +69,5 @@ export async function tryFaults(
     docker = await connectEngine({ install: false, say });
     await findToxiproxyImage(docker, { say });
   }
-  return {
-    ...(running === undefined && (await findMissingAbilities(docker))),
-    ...(await findUnmetNeeds({ docker, image: toxiproxyReference }, features, needs)),
-  };
+  return await findUnmetNeeds({ docker, image: toxiproxyReference }, features, needs);
 }

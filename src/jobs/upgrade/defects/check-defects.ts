@@ -10,6 +10,7 @@ import { describeCondition } from '../../../model/defects/conditions.ts';
 import { isOfCluster, isSerious } from '../../../model/defects/match.ts';
 import { listOpenTraits } from '../../../model/defects/open-traits.ts';
 import { type DefectSources, readDefectSetup } from '../../../session/defects/read-defect-setup.ts';
+import type { ConfigurationChange } from '../change/read-change.ts';
 import type { Properties } from '../model/edit.ts';
 import type { Route } from '../model/stages.ts';
 import type { KnownDefect, KnownDefects } from '../model/upgrade-json.ts';
@@ -20,17 +21,9 @@ export interface DefectInspection extends Inspection {
   defects: KnownDefects;
 }
 
-/** For `--set-after`. */
-export const addBrokerOverrides = (sources: DefectSources, settings: Properties = {}): DefectSources => ({
-  ...sources,
-  options: {
-    ...sources.options,
-    set: [
-      ...(sources.options.set ?? []),
-      ...Object.entries(settings).map(([key, value]) => `broker:${key}=${value}`),
-    ],
-  },
-});
+/** @returns the same setup if only the version changes */
+export const applyChange = (sources: DefectSources, change: ConfigurationChange | undefined): DefectSources =>
+  change === undefined ? sources : { ...sources, files: { ...change.before, brokerConfig: change.file } };
 
 /** @param before the team's setup now, and `after` the one that it will have at the end of the route */
 export function checkDefects(route: Route, before: DefectSources, after: DefectSources): DefectInspection {

@@ -1,5 +1,5 @@
+import { createColumn } from '../column.ts';
 import type { Operation } from '../entry.ts';
-import { createColumn } from '../write-ledger.ts';
 import { defineChecker, witnessLimit } from './checker.ts';
 import { investigateLosses } from './forensics.ts';
 
@@ -14,7 +14,7 @@ const wasRead = 3;
  * acknowledged.
  */
 export const noLostWrites = defineChecker('no-lost-writes', ({ writes, finalRead, epochs }) => {
-  const states = createColumn(Uint8Array);
+  const states = createColumn();
   const counts = [0, 0, 0, 0];
   let isAnyAcknowledged = false;
   const setState = (row: number, state: number) => {
@@ -56,10 +56,6 @@ export const noLostWrites = defineChecker('no-lost-writes', ({ writes, finalRead
  * deliveries are no duplicates (measures/consumer.ts counts them).
  */
 export const noDuplicates = defineChecker('no-duplicates', ({ writes, findings }) => {
-  /** The first copy of each record: its offset plus 1, its partition, and when it was read. */
-  const offsets = createColumn(Uint32Array);
-  const partitions = createColumn(Uint16Array);
-  const readAtNs = createColumn(Float64Array);
   /** Further copies that were counted: the same place may be read twice. */
   const countedPlaces = new Set<string>();
   return {
@@ -67,16 +63,11 @@ export const noDuplicates = defineChecker('no-duplicates', ({ writes, findings }
       // An empty value stands for a damaged batch without readable records.
       if (copy.kind !== 'read' || copy.offset === undefined || copy.value === '') return;
       const row = writes.rowOf(copy.value);
-      if (offsets.get(row) === 0) {
-        offsets.set(row, copy.offset + 1);
-        partitions.set(row, copy.partition);
-        readAtNs.set(row, copy.completedNs);
+      if (writes.read.offsetOf(row) === copy.offset && writes.read.partitionOf(row) === copy.partition)
         return;
-      }
-      const [offset, partition, ns] = [offsets.get(row) - 1, partitions.get(row), readAtNs.get(row)];
-      const first = { ...copy, offset, partition, scheduledNs: ns, invokedNs: ns, completedNs: ns };
+      const first = { ...copy, ...writes.read.operationAt(row) };
       const [firstPlace, place] = [formatPlace(first), formatPlace(copy)];
-      if (place === firstPlace || countedPlaces.has(place)) return;
+      if (countedPlaces.has(place)) return;
       countedPlaces.add(place);
       findings.add(`the record is in the log twice, at ${firstPlace} and at ${place}`, () => [first, copy]);
     },
@@ -124,7 +115,7 @@ export const noReordering = defineChecker('no-reordering', ({ writes, findings }
  * skips records that Kafka marks as aborted. Each write is one finding, however many copies there are.
  */
 export const noPhantoms = defineChecker('no-phantoms', ({ writes, findings }) => {
-  const isCounted = createColumn(Uint8Array);
+  const isCounted = createColumn();
   return {
     addOperation(operation) {
       if (operation.kind !== 'read') return;
