@@ -8,7 +8,6 @@ import { renderTable } from '../base/document/terminal.ts';
 import { formatCount, formatDuration, wrapParagraph } from '../base/text/words.ts';
 import type { Run } from '../judge/formats/run-json.ts';
 import type { Result } from '../judge/formats/suite-json.ts';
-import { getWholeWait } from '../judge/numbers/activities.ts';
 import { computeSpread, formatSpreadParts } from '../judge/numbers/repeats.ts';
 import { filterConclusive, getFinalResults } from '../judge/verdicts/outcomes.ts';
 import { hasEffect } from '../model/history/fault-effects.ts';
@@ -40,8 +39,34 @@ const sum = (counts: readonly (number | null | undefined)[]) =>
 const countFailed = ({ errors: { UNANSWERED: _, ...errors } }: Run['clients'][string]) =>
   Object.values(errors).reduce((total, count) => total + count, 0);
 
+const groupByFailure = (runs: readonly Run[]): [string, Run[]][] => [
+  ...Map.groupBy(runs, ({ experiment }) => experiment),
+];
+
+/** Earlier versions measured only the wait for records that were in the log, which is another table. */
+function tabulateWaits(cluster: string, runs: readonly Run[], starts: readonly string[]): Table<string> {
+  const names = listClients(runs, ({ groups }) => groups);
+  const isWhole = runs.every(({ groups }) => Object.values(groups).every(({ silence }) => silence));
+  const rows = groupByFailure(runs).map(([failure, same]) => [
+    failure,
+    ...(isWhole ? [formatOutages(same.map(({ produce }) => produce))] : []),
+    ...names.map((name) =>
+      formatOutages(same.map(({ groups }) => (isWhole ? groups[name]?.silence : groups[name]))),
+    ),
+  ]);
+  const note = isWhole
+    ? 'The longest time in which a group received nothing, including the outage of the cluster.'
+    : 'The longest time in which a group did not receive records that were already in the log. These runs did not measure the time in which it also waited for the cluster.';
+  return {
+    title: `Consumer groups waited${isWhole ? '' : ' for written records'}, ${cluster}`,
+    notes: [note, ...starts],
+    heads: ['', ...(isWhole ? ['cluster'] : []), ...names],
+    rows,
+  };
+}
+
 function tablesOf(cluster: string, runs: readonly Run[]): Table<string>[] {
-  const failures = [...Map.groupBy(runs, ({ experiment }) => experiment)];
+  const failures = groupByFailure(runs);
   const writers = listClients(runs, ({ clients }) => clients);
   const groups = listClients(runs, ({ groups }) => groups);
   const resolutionMs = Math.max(
@@ -72,19 +97,7 @@ function tablesOf(cluster: string, runs: readonly Run[]): Table<string>[] {
         ...writers.map((name) => formatOutages(runs.map(({ clients }) => clients[name]?.produce))),
       ]),
     },
-    {
-      title: `Consumer groups waited, ${cluster}`,
-      notes: [
-        'The longest time in which a group received nothing, including the outage of the cluster.',
-        ...starts,
-      ],
-      heads: ['', 'cluster', ...groups],
-      rows: failures.map(([failure, runs]) => [
-        failure,
-        formatOutages(runs.map(({ produce }) => produce)),
-        ...groups.map((name) => formatOutages(runs.map(({ groups }) => getWholeWait(groups[name])))),
-      ]),
-    },
+    tabulateWaits(cluster, runs, starts),
     {
       title: `Records, ${cluster}`,
       heads: ['', ...new Set([...writers, ...groups])],

@@ -44,3 +44,24 @@ export function summarizeGaps(
     closed.length < gaps.length && 'The report has the full list, with the details.',
   ].filter((line) => line !== false);
 }
+
+/** Of a terminal, without the margin. */
+const lineLength = 76;
+
+/**
+ * One line that names as many gaps as fit, and counts the others. The first is always named.
+ * @param place where the reader finds all of them, with their reasons
+ */
+export function nameGaps(gaps: readonly ListedGap[], place: string): string[] {
+  // A reader knows which inputs were not given, but not what kafka-chaos could not use.
+  const sorted = gaps.toSorted((a, b) => Number(isExpected(a)) - Number(isExpected(b)));
+  const subjects = [...new Set(sorted.map(({ subject }) => subject))];
+  const lines = subjects.map((_, i) => {
+    const more = subjects.length - i - 1;
+    return `Not checked: ${subjects.slice(0, i + 1).join('; ')}${more > 0 ? `; ${more} more` : ''} (see ${place}).`;
+  });
+  return lines.length === 0 ? [] : [lines.findLast(({ length }) => length <= lineLength) ?? lines[0]!];
+}
+
+const isExpected = ({ needs, reason }: ListedGap): boolean =>
+  reason === undefined || needs === 'cluster-copy' || needs === 'load';

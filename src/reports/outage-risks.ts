@@ -16,6 +16,13 @@ export const createOutageHeadline = (risks: readonly OutageRisk[]): string =>
 export const qualifyPass = ({ setting, atMostMs }: OutageRisk): string =>
   `but with ${setting}, an outage can last ${formatDuration(atMostMs)} in another run`;
 
+/** For the terminal. The report has the outage that each timeout allows. */
+export function nameOutageRisks(risks: readonly OutageRisk[]): string[] {
+  if (risks.length === 0) return [];
+  const settings = [...new Set(risks.map(({ setting }) => setting))].join(', ');
+  return [`${createOutageHeadline(risks)}: ${settings}. The report has the remedy.`];
+}
+
 /** The remedy stands once, after the last risk, because only a limit above all outages removes the notice. */
 export function describeOutageRisks(risks: readonly OutageRisk[]): { title: string; lines: string[] }[] {
   const groups = Map.groupBy(risks, ({ isAccepted }) => isAccepted);

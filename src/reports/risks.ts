@@ -22,7 +22,7 @@ import {
   type Risk,
   stepsName,
 } from '../judge/formats/risks.ts';
-import { summarizeGaps } from './gap-summary.ts';
+import { nameGaps } from './gap-summary.ts';
 import { createOutageHeadline, describeOutageRisks } from './outage-risks.ts';
 
 export interface RiskAnswer {
@@ -51,16 +51,14 @@ export const capitalize = (phrase: string): string =>
 const toSentence = (phrase: string): string => `${capitalize(phrase)}.`;
 
 interface RiskOptions {
-  /** What was not checked is only summarized, because the report has the details. */
-  hasReport?: boolean;
-  /** What was not checked is summarized if one step closes all of these gaps. */
-  isBrief?: boolean;
+  /** Where the reader finds what was not checked. The gaps then take one line. */
+  gapsIn?: string | undefined;
   /** Where the reader finds the remedies of risks that fail no check. Several of them are then only named. */
   remediesIn?: string | undefined;
 }
 
 export function answerRisks(assessment: Assessment, options: RiskOptions = {}): RiskAnswer {
-  const { hasReport, isBrief, remediesIn } = options;
+  const { gapsIn, remediesIn } = options;
   const { risks, isJudged, basis, notChecked, otherService } = assessment;
   const { length: open } = risks.filter(isOpenRisk);
   const { outageRisks = [] } = assessment;
@@ -75,7 +73,11 @@ export function answerRisks(assessment: Assessment, options: RiskOptions = {}): 
     ? 'To accept a risk, add its name and "why" under "accept" in the project file.'
     : 'Without a project file, risks do not change the exit status.';
   const hasUnreadValues = notChecked.some(({ isUnreadValue }) => isUnreadValue);
-  const summary = summarizeGaps(notChecked);
+  // A value that could not be read is a mistake in a file, so it always gets its reason.
+  const explained = notChecked.filter(
+    ({ isUnreadValue }) => isUnreadValue || gapsIn === undefined || notChecked.length === 1,
+  );
+  const others = notChecked.filter((gap) => !explained.includes(gap));
   return {
     state: items[0]?.state ?? (otherService || hasUnreadValues ? 'listed' : 'none'),
     headline:
@@ -87,7 +89,8 @@ export function answerRisks(assessment: Assessment, options: RiskOptions = {}): 
       ...(named.length > 0 ? [`Lesser risks: ${titles}. For their remedies, see ${remediesIn}.`] : []),
       ...describeReassignment(assessment),
       basis,
-      ...(hasReport || (isBrief && summary.length === 1) ? summary : notChecked.map(describeGap)),
+      ...explained.map(describeGap),
+      ...nameGaps(others, gapsIn!),
       ...(open > 0 ? [howToAccept] : []),
     ],
   };
@@ -103,18 +106,30 @@ function describeReassignment({ reassignment }: Assessment): string[] {
 }
 
 /** For an answer that has the missed risks among its causes, and lists the outage risks and gaps itself. */
-export function listRiskNotes(assessment: Assessment, { remediesIn }: RiskOptions = {}): string[] {
+export function listRiskNotes(assessment: Assessment): string[] {
   const { risks, basis } = assessment;
   const missed = listMissedRisks(assessment);
   const gaps = assessment.notChecked.map(describeGap);
   const others = { ...assessment, risks: risks.filter((risk) => !missed.includes(risk)), outageRisks: [] };
-  const { headline, items, notes } = answerRisks(others, { remediesIn });
+  const { headline, items, notes } = answerRisks(others);
   return [
     ...items.map(({ title, lines }) => `Risk ${title}: ${lines.join(' ')}`),
     missed.length > 0 || assessment.outageRisks?.length
       ? basis.replace('Computed', 'The risks were computed')
       : `${headline}. ${basis}`,
     ...notes.filter((note) => note !== basis && !gaps.includes(note)),
+  ];
+}
+
+/** The same for the terminal, which only names the risks that fail no check. */
+export function nameLesserRisks(assessment: Assessment): string[] {
+  const missed = listMissedRisks(assessment);
+  const others = assessment.risks.filter((risk) => !missed.includes(risk));
+  const names = new Set(others.map(({ name, accepted }) => (accepted ? `${name} (accepted)` : name)));
+  const subject = missed.length > 0 ? 'Other risks' : 'Risks';
+  return [
+    ...(names.size === 0 ? [] : [`${subject}: ${[...names].join(', ')}. The report has the details.`]),
+    ...describeReassignment(assessment),
   ];
 }
 

@@ -12,6 +12,7 @@ import { addTimeline } from '../judge/storage/read-results.ts';
 import { logExcerpt, type NodeLogExcerpt } from './html/log-excerpts.ts';
 import type { PageOptions, PageResult } from './html/page-data.ts';
 import { reportHtml } from './html/report-html.ts';
+import type { HasFile } from './objectives/answer.ts';
 import { junitXml } from './suite/ci.ts';
 import { summaryMd } from './suite/summary-md.ts';
 
@@ -49,16 +50,24 @@ export function writeReports(folder: string, results: Results, { previous, exper
   const html = reportHtml(results, {
     previous,
     experiments,
-    hasFile: (path) => existsSync(join(folder, path)),
+    hasFile: findFilesIn(folder),
     addTimeline: (result) => addTimeline(folder, result),
     readNodeLogs: (result) => excerpts(folder, result),
   });
   writeWholeFile(join(folder, 'report.html'), html);
 }
 
+export const findFilesIn =
+  (folder: string): HasFile =>
+  (path) =>
+    existsSync(join(folder, path));
+
 export function writeCiReports(folder: string, results: Results, compared?: ComparedFolders): void {
-  writeWholeFile(join(folder, 'summary.md'), removeControls(summaryMd(results, compared)));
-  writeWholeFile(join(folder, 'junit.xml'), junitXml(results, compared));
+  writeWholeFile(
+    join(folder, 'summary.md'),
+    removeControls(summaryMd(results, compared, findFilesIn(folder))),
+  );
+  writeWholeFile(join(folder, 'junit.xml'), junitXml(results, compared, findFilesIn(folder)));
 }
 
 /** What the nodes logged around each fault, its healing, and each crash; empty if the logs were not kept. */

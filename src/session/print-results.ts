@@ -41,7 +41,9 @@ export function printResults(
   const risks =
     assessment === undefined || answer
       ? ''
-      : formatRisks(assessment, ended.riskFiles.map(shortenPath), { hasReport: ended.hasReports });
+      : formatRisks(assessment, ended.riskFiles.map(shortenPath), {
+          gapsIn: ended.hasReports ? 'the report' : undefined,
+        });
   // "No risk was found" must not be the last word about runs that did not pass.
   const areRisksFirst =
     risks !== '' && (listMissedRisks(assessment).length > 0 || ended.status !== exitStatus.passed);
@@ -75,7 +77,7 @@ function formatSuite(
     summaries +
     (answer === undefined
       ? hint
-      : formatAnswer(answer, shortenPath(folder), getFinalResults(suite.results))) +
+      : formatAnswer(answer, shortenPath(folder), getFinalResults(suite.results), verbose)) +
     formatSuiteSections(suite)
   );
 }

@@ -79,7 +79,8 @@ async function printPlan(
   const { text, status } = await describeSession(plan, say, signal, isBrief ? summarizeSuite : undefined);
   stdout.write(text);
   if (suite !== undefined) stdout.write(outlineSuite(planned, seed, { parallel, isFresh: !isShared }));
-  if (assessment !== undefined) stdout.write(`\n${formatRisks(assessment, [], { isBrief })}`);
+  if (assessment !== undefined)
+    stdout.write(`\n${formatRisks(assessment, [], { gapsIn: isBrief ? '--verbose' : undefined })}`);
   for (const gap of listUnestimated(wholePlan)) stdout.write(`${wrapParagraph(describeGap(gap))}\n`);
   if (isBrief) stdout.write(`${assessment === undefined ? '\n' : ''}${formatSummaryEnd(seed)}`);
   return status;

@@ -63,6 +63,20 @@ it('draws each outage against its limit, and the page of a run begins with them'
     expect(await textOf(page, '.stairs')).toContain('probe back to normal');
   }));
 
+it('shows the limits on a phone, which has no room for the bars', () =>
+  open('shop', { viewport: phone }, async (page) => {
+    const row = page.locator('tr', { hasText: 'broker-hangs' });
+    expect(plain(await row.innerText())).toMatch(/61\.9 s\s+limit 30\.0 s/);
+  }));
+
+it('finds the same runs for both names of ZooKeeper mode', () =>
+  open('core', {}, async (page) => {
+    for (const word of ['ZooKeeper', 'zk']) {
+      await page.fill('#search', word);
+      expect(await textOf(page, '.hits'), word).toBe('5 of 10 runs shown');
+    }
+  }));
+
 it('shows the earlier nights, also a red one', () =>
   open('green', {}, async (page) => {
     const nights = page.locator('tr', { hasText: 'broker-hangs' }).locator('.nights').last();

@@ -236,6 +236,9 @@ describe('the page of a run', () => {
       expect(await page.locator('.chart-events .reading').textContent()).toContain(
         'partition 0: unavailable · partition 1: unavailable (writes rejected)',
       );
+      expect(await page.locator('.chart-isr .reading').textContent()).toContain(
+        'partition 0: 3 in sync (brokers 1, 2, 3)',
+      );
       await over.dblclick();
       expect(await visible()).toEqual([-6, 28.5]);
       expect(await page.locator('.reset').isHidden()).toBe(true);
@@ -254,6 +257,16 @@ describe('the page of a run', () => {
       expect(await readEnds()).toEqual(zoomed);
       await page.locator('.reset:visible').click();
       expect([await readEnds(), new URL(page.url()).hash]).toEqual([whole, hash]);
+    }),
+  );
+
+  it.each(['5_5.0000001', '-1e15_1e15'])('limits the zoom %s, which could block the page', (zoom) =>
+    openPage(`#/run/0.1?zoom1=${zoom}`, {}, async (page) => {
+      const width = await page
+        .locator('.charts')
+        .evaluate(({ dataset }) => Number(dataset.to) - Number(dataset.from));
+      expect(width).toBeGreaterThan(0.049);
+      expect(width).toBeLessThan(35);
     }),
   );
 

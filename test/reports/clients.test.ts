@@ -32,7 +32,9 @@ function resultOf(experiment: string, n: number, javaMs: number): Result {
       ...run,
       workload: { ...run.workload, applications: [application('java'), application('kafkajs')] },
       clients: { java: felt(javaMs), kafkajs: felt(0) },
-      groups: { share: { ...literalRun({}, 14_000).produce, safety } },
+      groups: {
+        share: { ...literalRun({}, 5_000).produce, silence: literalRun({}, 14_000).produce, safety },
+      },
     },
   };
 }
@@ -63,4 +65,16 @@ test('shows the median of each client in each failure', () => {
 test('has no tables for runs with less than two clients', () => {
   const { run, ...result } = resultOf('kill-leader', 1, 1);
   expect(clientTables([{ ...result, run: { ...run!, workload: literalRun().workload } }])).toEqual([]);
+});
+
+test('runs without the whole wait of a group show what they measured, under its own title', () => {
+  const result = resultOf('kill-leader', 1, 1);
+  delete result.run!.groups.share!.silence;
+  const waits = clientTables([result])[1]!;
+  expect(waits).toMatchObject({
+    title: 'Consumer groups waited for written records, KRaft 3.9.2',
+    heads: ['', 'share'],
+    rows: [['kill-leader', '5.0 s']],
+  });
+  expect(waits.notes!.join()).not.toContain('including the outage');
 });

@@ -5,7 +5,7 @@ import type { Table } from '../../base/document/blocks.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { compareFolders, defaultThreshold, isWorse } from '../../judge/analysis/compare/compare.ts';
 import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
-import { readBaseline } from '../../judge/analysis/gate/read-baseline.ts';
+import { readBaseline, readEarlierResults } from '../../judge/analysis/gate/read-baseline.ts';
 import { readResults } from '../../judge/storage/read-results.ts';
 import { reportInMarkdown, reportInTerminal, reportSections } from '../../reports/compare/comparison.ts';
 import {
@@ -14,8 +14,11 @@ import {
   listImprovements,
   listWorsened,
 } from '../../reports/compare/worsened.ts';
+import { comparisonHtml } from '../../reports/html/comparison-html.ts';
 import { writeTextFile } from '../../session/options/arguments.ts';
 import type { Command } from './definitions/index.ts';
+
+const defaultPage = 'comparison.html';
 
 /**
  * @returns the exit status: 2 if the folders have no experiment in common; with `gate`, 1 if anything is
@@ -27,28 +30,32 @@ export const compare: Command<'compare'> = async ({ base, head, ...flags }) => {
     ms: flags.smallestMs ?? defaultThreshold.ms,
   };
   refuseSameRuns(base, head);
-  const baseline = readBaseline(base);
+  const baseline = flags.gate ? readBaseline(base) : readEarlierResults(base);
   if (baseline.damaged?.length) throw new UsageError(baseline.damaged[0]!);
-  const compared = compareFolders(baseline, readResults(head), threshold, { isAcrossModes: true });
-  const { all = false, out: file } = flags;
-  const answer = flags.gate ? [{ notes: listWorsened(compared), heads: [], rows: [] }] : [];
-  // The tables show only the runs of the baseline.
-  const notes =
-    flags.gate || compared.excluded.length === 0
-      ? []
-      : [...listExclusions(compared), ...listImprovements(compared)];
+  const later = readResults(head);
+  const compared = compareFolders(baseline, later, threshold, { isAcrossModes: true });
+  const { all = false, gate = false, format = flags.out?.endsWith('.html') ? 'html' : 'text' } = flags;
+  const { out: file = format === 'html' ? defaultPage : undefined } = flags;
+  const answer = gate ? [{ notes: listWorsened(compared), heads: [], rows: [] }] : [];
+  // The tables show neither the runs that a baseline leaves out, nor the damage that a fix has removed.
+  const hasFailures =
+    compared.excluded.length > 0 || baseline.results.some(({ outcome }) => outcome === 'failed');
+  const notes = !gate && hasFailures ? [...listExclusions(compared), ...listImprovements(compared)] : [];
   const listSections = (isBrief: boolean): Table<string>[] => [
     ...reportSections(compared, all, isBrief),
     ...(notes.length === 0 ? [] : [{ notes, heads: [], rows: [] }]),
   ];
   const markdown = () => reportInMarkdown([...answer, ...listSections(false)]);
+  const sides = { base: { ...baseline, folder: base }, head: { ...later, folder: head } };
   // First, because the exit status of a comparison that cannot be written is no verdict.
-  if (file !== undefined) writeTextFile(file, markdown());
-  process.stdout.write(flags.format === 'markdown' ? markdown() : reportInTerminal(listSections(true)));
-  if (flags.gate && flags.format !== 'markdown') process.stdout.write(`\n${formatWorsened(compared)}`);
-  if (flags.gate && isWorse(compared)) return exitStatus.failed;
+  if (file !== undefined)
+    writeTextFile(file, format === 'html' ? comparisonHtml(compared, sides, gate) : markdown());
+  process.stdout.write(format === 'markdown' ? markdown() : reportInTerminal(listSections(true)));
+  if (gate && format !== 'markdown') process.stdout.write(`\n${formatWorsened(compared)}`);
+  if (format === 'html') process.stdout.write(`\n  Report  ${file}\n`);
+  if (gate && isWorse(compared)) return exitStatus.failed;
   if (compared.cells.length === 0) return exitStatus.inconclusive;
-  return flags.gate ? exitStatus[getGateOutcome(compared)] : exitStatus.passed;
+  return gate ? exitStatus[getGateOutcome(compared)] : exitStatus.passed;
 };
 
 /** A wrong path in CI must not pass the gate: results never differ from themselves. */

@@ -25,7 +25,7 @@ import { formatAnswer } from '../../reports/objectives/text.ts';
 import { formatRisks } from '../../reports/risks.ts';
 import { formatSuiteSections } from '../../reports/sections.ts';
 import { formatSummaries } from '../../reports/terminal.ts';
-import { refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
+import { findFilesIn, refuseForeignReports, writeReports } from '../../reports/write-reports.ts';
 import { loadAbout } from '../../runner/experiment/load.ts';
 import { type Documents, installedExtensions } from '../../session/extension.ts';
 import { printTotals } from '../../session/print-results.ts';
@@ -98,7 +98,7 @@ function formatFindings(
   folder: string,
   hasOwnVerdict: boolean,
 ): string {
-  const answer = answerNight(suite, compared);
+  const answer = answerNight(suite, compared, findFilesIn(folder));
   if (answer !== undefined && !isSingleExperiment(suite)) return formatAnswer(answer, folder);
   const notPassed = getFinalResults(suite.results).filter(({ outcome }) => outcome !== 'passed');
   if (answer !== undefined)

@@ -53,13 +53,24 @@ export function answerService(service: MeasuredService): Omit<Answer, 'subject'>
 
 const labels = { lost: 'First lost', duplicated: 'First duplicated', stuck: 'First waiting' };
 
-/** The first input with each result. Numbers have no separators, so that they can be searched for. */
-export const nameFirstInputs = (inputs: readonly AffectedInput[] = []): [label: string, text: string][] =>
+/**
+ * The first inputs with each result. Numbers have no separators, so that they can be searched for.
+ * @param inputs those of the service's first affected inputs that the reader needs
+ */
+export const nameFirstInputs = (
+  service: MeasuredService,
+  inputs: readonly AffectedInput[] = service.firstAffected ?? [],
+): [label: string, text: string][] =>
   Object.entries(labels).flatMap(([result, label]) => {
-    const { id, source, offset } = inputs.find((each) => each.result === result) ?? {};
-    if (id === undefined && offset === undefined) return [];
-    const parts = [id && `id ${id}`, source, offset !== undefined && `offset ${offset}`];
-    return [[label, parts.filter(Boolean).join(', ')]];
+    const named = inputs
+      .filter((each) => each.result === result && (each.id ?? each.offset) !== undefined)
+      .map(({ id, source, offset }) =>
+        [id && `id ${id}`, source, offset !== undefined && `offset ${offset}`].filter(Boolean).join(', '),
+      );
+    if (named.length === 0) return [];
+    const total = { lost: service.lost, duplicated: service.duplicated }[result] ?? 0;
+    const more = total > named.length ? [`and ${formatCount(total - named.length)} more`] : [];
+    return [[label, [...named, ...more].join('; ')]];
   });
 
 /** How each finding begins. A summary has a heading that names the service, and a verdict has none. */

@@ -70,9 +70,9 @@ export function summarizeService(
   return [
     describeOutput(service, faults),
     row('service-chain', 'Chain', chain && [describeChain(chain.hops), ...places]),
-    row('service-cause', 'Cause', damage.isUnexplained && !isStuck ? 'unknown' : []),
+    row('service-unknown-cause', 'Cause', damage.isUnexplained && !isStuck ? 'unknown' : []),
     ...ofOutput.flatMap(describeCause),
-    ...nameFirstInputs(service.firstAffected).map(([label, text]) => row('service-affected', label, text)),
+    ...nameFirstInputs(service).map(([label, text]) => row('service-affected', label, text)),
     ...describeInputs(service),
     ...describeSinks(service),
     row(

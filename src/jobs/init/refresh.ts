@@ -70,7 +70,9 @@ const readProjectOptions = (): ReturnType<typeof addProjectFile<typeof runComman
   );
 
 export const formatProjectRisks = ({ assessment }: Reading): string =>
-  formatRisks(assessment, writeRiskFiles(copiesFolder, assessment)).trimEnd();
+  formatRisks(assessment, writeRiskFiles(copiesFolder, assessment), {
+    gapsIn: '"run --dry-run --verbose"',
+  }).trimEnd();
 
 export const formatNote = (note: string): string => wrapListItem(maskText(note));
 

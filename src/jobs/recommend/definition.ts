@@ -1,5 +1,5 @@
 import type { CommandDefinition } from '../../session/options/command.ts';
-import { commaSeparated, list, option, text } from '../../session/options/option.ts';
+import { commaSeparated, list, option, text, yes } from '../../session/options/option.ts';
 import { isSettingName } from '../../session/options/setting-name.ts';
 import { advice, oneMode, racks } from '../../session/options/shared-options.ts';
 import { decimal, duration, oneOf, versions } from '../../session/options/values.ts';
@@ -7,7 +7,7 @@ import { decimal, duration, oneOf, versions } from '../../session/options/values
 export const recommendCommand = {
   summary: 'Recommend timeouts that keep outages within your limit.',
   details:
-    'It prints the settings to change for controllers, brokers, producers and consumers, and the command that tests them. With a study or the folder of a sweep, it chooses among the values that were measured there.',
+    'It prints the settings to change for controllers, brokers, producers and consumers, and the command that tests them. If it can edit your files, it also writes results/recommended.patch. With a study or the folder of a sweep, it chooses among the values that were measured there.',
   setup: { name: 'recommend', system: 'test-cluster', objectives: 'advice' },
   ignoresProject: ({ dir }: { dir: string[] }) => !dir.every(isSettingName),
   arguments: {
@@ -22,6 +22,7 @@ export const recommendCommand = {
     brokerConfig: "your brokers' server.properties",
     clientConfig: 'your client.properties or application.yml',
     topics: 'your topics, from kafka-topics.sh --describe',
+    verbose: 'show what each setting costs',
     out: 'also write the advice to this Markdown file',
   },
   options: {
@@ -74,6 +75,7 @@ export const recommendCommand = {
       'how many false failovers (elections although no node died) you accept. The limit applies to the total from one run of each experiment that was passed to "sweep --against"',
       decimal,
     ),
+    verbose: yes('also show the gain and the cost of each setting, and all assumptions'),
     out: text('<file>', 'also write the recommendation to this Markdown file'),
     svg: text('<file>', 'also write a chart of outage versus false failovers to this SVG file'),
   },

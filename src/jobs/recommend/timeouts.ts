@@ -27,6 +27,7 @@ import { addRequestRisks } from '../../session/risks/request-risks.ts';
 import { compareWithStudy } from './compare-with-study.ts';
 import type { recommendCommand } from './definition.ts';
 import { describeSetting, formatAdvice } from './pages/text.ts';
+import { patchTeamFiles } from './patch-files.ts';
 import { readTeam } from './read-team.ts';
 
 /** @returns the exit status: 1 if no set of timeouts meets the objective */
@@ -52,33 +53,52 @@ export function recommendTimeouts(flags: RequestOf<typeof recommendCommand>, ter
     .flatMap((owner) => noteMissingAdvice(team, owner) ?? [])
     .map(describeRemark);
   const remediesIn = terminal.project && `"${programName} run --dry-run"`;
-  const paragraphs = [
-    hasRisks &&
-      `${formatRisks({ ...assessment, isJudged }, [], { remediesIn })}No timeout removes these risks.`,
-    weakDefaults && wrapParagraph(weakDefaults),
-    ...gaps.map((gap) => wrapParagraph(gap)),
-    hasUnreadStreams && wrapParagraph(unreadStreams),
-    explainRefusedSettings(advice),
-    [...new Set(answers)].join('\n'),
-    ...names
-      .flatMap((name) => (maxOutage && compareWithStudy(name, team, advice, maxOutage)) || [])
-      .map((text) => wrapParagraph(text)),
-    ...formatAdvice(advice, { maxOutageMs: maxOutage, syntax, lacksReplicas }),
-    ...(maxOutage === undefined ? [] : formatProofs(advice, maxOutage, terminal)),
-    wrapParagraph(
-      listAssumptions(flags, advice.find(({ situation }) => situation.seen)?.situation ?? team).join(' '),
-    ),
-    !hasRisks &&
-      (files.topics ?? assessment.risks[0] ?? assessment.notChecked.find((each) => each.isUnreadValue)) &&
-      formatRisks(assessment).trimEnd(),
-  ];
-  const text = `${paragraphs.filter(Boolean).join('\n\n')}\n`;
-  process.stdout.write(text);
+  const patch =
+    maxOutage === undefined
+      ? []
+      : patchTeamFiles(advice, { flags, files, team, risks: ofFiles.risks }, terminal.say);
+  const assumptions = listAssumptions(
+    flags,
+    advice.find(({ situation }) => situation.seen)?.situation ?? team,
+  );
+  const ofStudies = names
+    .flatMap((name) => (maxOutage && compareWithStudy(name, team, advice, maxOutage)) || [])
+    .map((text) => wrapParagraph(text));
+  const format = (isBrief: boolean): string => {
+    const gapsIn = isBrief ? '--verbose' : undefined;
+    const hasCosts = isBrief && maxOutage !== undefined && advice.some(({ changes }) => changes.length > 0);
+    const paragraphs = [
+      hasRisks &&
+        `${formatRisks({ ...assessment, isJudged }, [], { remediesIn, gapsIn })}No timeout removes these risks.`,
+      weakDefaults && wrapParagraph(weakDefaults),
+      ...gaps.map((gap) => wrapParagraph(gap)),
+      hasUnreadStreams && wrapParagraph(unreadStreams),
+      explainRefusedSettings(advice),
+      [...new Set(answers)].join('\n'),
+      ...ofStudies,
+      ...formatAdvice(advice, { maxOutageMs: maxOutage, syntax, lacksReplicas, isBrief }),
+      [...(hasCosts ? [mentionCosts] : []), ...patch].map((each) => wrapParagraph(each)).join('\n'),
+      ...(maxOutage === undefined ? [] : formatProofs(advice, maxOutage, terminal)),
+      wrapParagraph(assumptions.join(' ')),
+      !hasRisks &&
+        ((!isBrief && files.topics) ||
+          assessment.risks[0] ||
+          assessment.notChecked.find((each) => each.isUnreadValue)) &&
+        formatRisks(assessment, [], { gapsIn }).trimEnd(),
+    ];
+    return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
+  };
+  process.stdout.write(format(!flags.verbose));
   if (out !== undefined)
-    writeTextFile(out, `# Recommended timeouts\n\n\`\`\`\n${stripVTControlCharacters(text)}\`\`\`\n`);
+    writeTextFile(
+      out,
+      `# Recommended timeouts\n\n\`\`\`\n${stripVTControlCharacters(format(false))}\`\`\`\n`,
+    );
   const isReached = advice.every(isMet) && !lacksReplicas && listMissedRisks(assessment).length === 0;
   return isReached || maxOutage === undefined ? exitStatus.passed : exitStatus.failed;
 }
+
+const mentionCosts = 'Each new value has a cost. Read it with --verbose before you apply the value.';
 
 const unreadStreams =
   'Not checked: your Kafka Streams application. This advice is only for the other producers and consumers of the file. For advice on Kafka Streams, pass a copy of the file without their settings.';
@@ -236,7 +256,7 @@ function formatProofs(all: readonly Advice[], maxOutageMs: number, { typed, proj
     return formatCommandLine(`${programName} ${maskCommand(words)}`, 100);
   });
   const commands = [...new Set(lines)];
-  const introduction = `${commands.length === 1 ? 'This command tests' : 'These commands test'} the estimates on a real cluster. If your project file starts your own service, give the service the new settings first.`;
+  const introduction = `${commands.length === 1 ? 'This command tests' : 'These commands test'} the estimates on a real cluster.${startsService ? ' Give your service the new settings first.' : ''}`;
   const limits = startsService ? [] : [...new Set(all.flatMap((advice) => describeUntested(advice) ?? []))];
   return commands.length === 0 ? [] : [wrapParagraph([introduction, ...limits].join(' ')), ...commands];
 }

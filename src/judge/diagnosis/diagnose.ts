@@ -8,7 +8,7 @@
  * the misses that they explain. One experiment is a night with one run.
  */
 
-import { sum } from 'd3-array';
+import { max, sort, sum } from 'd3-array';
 import type { AddedFindings } from '../../base/extension-types.ts';
 import type { Outcome } from '../../model/history/checkers/checker.ts';
 import {
@@ -67,7 +67,7 @@ export interface DependentMiss {
 /** The repeated runs of an experiment on one kind of cluster. */
 export interface DiagnosedExperiment {
   experiment: string;
-  /** The position of its worst run in the plan. The outcome is that of this run. */
+  /** The position of its worst run in the plan. The outcome and all figures are those of this run. */
   index: number;
   outcome: AnyOutcome;
   runs: number;
@@ -87,9 +87,8 @@ export interface DiagnosedExperiment {
 /** @param compared the same results against their baseline */
 export function diagnose(night: Results, compared?: ComparedFolders): Diagnosis {
   const final = getFinalResults(night.results);
-  const { groups = [], interrupted = [] } = Object.groupBy(
-    groupRepeats(final).map(sortWorstFirst),
-    (repeats) => (repeats.every(({ isInterrupted }) => isInterrupted) ? 'interrupted' : 'groups'),
+  const { groups = [], interrupted = [] } = Object.groupBy(groupRepeats(final).map(sortRepeats), (repeats) =>
+    repeats.every(({ isInterrupted }) => isInterrupted) ? 'interrupted' : 'groups',
   );
   // A fresh service that fails in another way must not hide the miss of the used one.
   const explained = groups.map((repeats) =>
@@ -135,13 +134,19 @@ function findVerdict({ results }: Results, compared: ComparedFolders | undefined
   return compared && compared.gaps.length > 0 ? 'incomplete' : 'met';
 }
 
+const listOutages = (run: Run | undefined): PartyOutage[] =>
+  allParties.flatMap((party) => findPartyOutage(run ? [run] : [], party) ?? []);
+
+/** If all runs have passed, the worst is the one with the longest outage of any party. */
+function sortRepeats(repeats: readonly Result[]): Result[] {
+  const sorted = sortWorstFirst(repeats);
+  if (sorted.length === 1 || sorted[0]!.outcome !== 'passed') return sorted;
+  return sort(sorted, ({ run }) => -(max(listOutages(run), ({ ms }) => ms) ?? 0));
+}
+
 /** @param repeats the worst first */
 function combineRepeats(repeats: readonly Result[]): Omit<DiagnosedExperiment, 'isWorse' | 'causes'> {
   const { experiment, index, outcome, run } = repeats[0]!;
-  // An inconclusive run may have measured the test machine.
-  const measured = repeats.flatMap((each, i) =>
-    i === 0 || each.outcome !== 'inconclusive' ? (each.run ?? []) : [],
-  );
   return {
     experiment,
     index,
@@ -149,7 +154,7 @@ function combineRepeats(repeats: readonly Result[]): Omit<DiagnosedExperiment, '
     runs: repeats.length,
     passedRuns: repeats.filter((each) => each.outcome === 'passed').length,
     accepted: run ? listUsedAcceptances(run).filter((each) => !isOnlyForTopics(each)) : [],
-    outages: allParties.flatMap((party) => findPartyOutage(measured, party) ?? []),
+    outages: listOutages(run),
     lost: run ? countLost(run) : null,
     exits: (run && findServiceFacts(run)?.exits) ?? 0,
   };

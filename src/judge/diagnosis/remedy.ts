@@ -1,12 +1,12 @@
 /** The timeouts that one party has to change after an outage. The values are those of `recommend`. */
 
-import { formatValue } from '../../model/cluster/libraries/index.ts';
+import { formatValue, spellSetting } from '../../model/cluster/libraries/index.ts';
 import { hasEffect } from '../../model/history/fault-effects.ts';
 import { findServiceFacts } from '../extensions/installed.ts';
 import { splitAttackName } from '../formats/attack-name.ts';
 import type { Run } from '../formats/run-json.ts';
 import { getKafkaOutageMs, reactionMs } from '../numbers/kafka-outage.ts';
-import { type Advice, isMissed, type Kept, mergeLibraries, type Outage } from '../timeouts/advise.ts';
+import { type Advice, advise, isMissed, type Kept, mergeLibraries, type Outage } from '../timeouts/advise.ts';
 import type { Change } from '../timeouts/change.ts';
 import {
   brokerCrash,
@@ -92,7 +92,22 @@ export function findRemedy(miss: OutageMiss): { changes: SettingChange[]; remark
     remarks.push(...noteKept(own.flatMap(({ kept }) => kept.filter(isWithheldRetry))));
   for (const { role, name, value } of changes)
     if (role === 'zookeeper') remarks.push({ kind: 'zookeeper-first', name, value });
-  return { changes: changes.flatMap((each) => toSettingChange(each, owner) ?? []), remarks };
+  return {
+    changes: changes.flatMap((each) => toSettingChange(each, owner) ?? []),
+    remarks: remarks.map((each) => addLaterValues(each, miss)),
+  };
+}
+
+/** Names the values that withheld settings can get as soon as they are safe. */
+function addLaterValues(remark: Remark, miss: OutageMiss): Remark {
+  if (remark.kind !== 'withheld') return remark;
+  const all = advise({ ...miss.advice!.team, isMadeSafe: true }, miss.run.objectives!.maxOutageMs!);
+  const libraries = listOwnAdvice(miss).map(({ situation }) => situation.library);
+  const later = all
+    .flatMap(({ changes }) => changes)
+    .filter(({ name, library }) => remark.names.includes(name) && (!library || libraries.includes(library)))
+    .map(({ library, key, name, value }) => spellSetting(library, name, formatValue(library, key, value)));
+  return later.length === 0 ? remark : { ...remark, later: [...new Set(later)] };
 }
 
 const isWithheldRetry = ({ key, hazards }: Kept): boolean => key === 'retries' && hazards.length > 0;
@@ -216,7 +231,7 @@ function noteRest(advice: Advice, outages: readonly Outage[], { party, limitMs }
   ];
 }
 
-function toSettingChange(change: Change, owner: string | undefined): SettingChange | undefined {
+export function toSettingChange(change: Change, owner: string | undefined): SettingChange | undefined {
   const { role, library, key, name, value, current, isAssumed, cost, risk, topics } = change;
   if (role === 'zookeeper') return undefined;
   return {

@@ -118,6 +118,12 @@ const workload = z.object({
       command: z.string().optional().describe("The command of the user's service, if kafka-chaos started it"),
       composeService: z.string().optional().describe('The service of a Compose project that the faults hit'),
       composeServices: z.array(z.string()).optional().describe('All services that were named, if several'),
+      build: z
+        .record(z.string(), z.string())
+        .optional()
+        .describe(
+          'What identifies its code: the Git commit, and checksums of uncommitted changes and of its programs',
+        ),
       instances: z.int().describe('Number of service instances that shared the work'),
       rate: z.number().describe('Input records per second'),
     })

@@ -41,9 +41,15 @@ export const listStarts = ({ faults, phases, processes }: BrokenRun): NodeStart[
     return isStarted ? nodes.map((node) => ({ node, fromMs, toMs })) : [];
   });
 
-/** @returns the longest start of a node; null if none was started */
+/** Earlier versions recorded only that a restarted node was back when the run healed all faults. */
+export const areStartsKnown = ({ faults, processes }: BrokenRun): boolean =>
+  processes.starts !== undefined || !faults.some(({ kind }) => hasEffect(kind, 'restarts'));
+
+export const listKnownStarts = (run: BrokenRun): NodeStart[] => (areStartsKnown(run) ? listStarts(run) : []);
+
+/** @returns the longest start of a node; null if none was started, or if it was not measured */
 export function measureStartMs(run: BrokenRun): number | null {
-  const times = listStarts(run).map(({ fromMs, toMs }) => toMs - fromMs);
+  const times = listKnownStarts(run).map(({ fromMs, toMs }) => toMs - fromMs);
   return times.length === 0 ? null : Math.ceil(Math.max(...times));
 }
 

@@ -25,7 +25,7 @@ export type Remark =
   | { kind: 'longer'; failure: FailureId; currentMs: number; advisedMs: number }
   | { kind: 'kept-low'; name: string; current: number; cost: string }
   | { kind: 'kept-high'; name: string; current: number; cost: string; failure: FailureId; advisedMs: number }
-  | { kind: 'withheld'; hazard: Hazard; names: string[]; failsWrites: boolean }
+  | { kind: 'withheld'; hazard: Hazard; names: string[]; failsWrites: boolean; later?: string[] }
   | { kind: 'unknown-pause'; toleratedMs: number }
   | { kind: 'minimum'; name: string; provider: string; ms: number }
   | { kind: 'unknown-minimums' | 'unknown-broker-limits'; provider: string }

@@ -64,7 +64,10 @@ function findHazard(need: Need, situation: Situation): Hazard | undefined {
 
 /** Why a change with these needs must be withheld. Empty if it is safe, if need be with its safeguards. */
 export const listHazards = (needs: readonly Need[] = [], situation: Situation): Hazard[] =>
-  needs.flatMap((need) => findHazard(need, situation) ?? []);
+  needs
+    .flatMap((need) => findHazard(need, situation) ?? [])
+    // The values depend on the pause, so they stay open until it is known.
+    .filter(({ kind }) => !situation.isMadeSafe || kind === 'unknown-pause');
 
 /** Returns the changes with exactly the safeguards that they need. */
 export function addSafeguards(changes: readonly Change[], situation: Situation): Change[] {

@@ -25,6 +25,8 @@ export interface Situation extends Omit<TeamTraits, 'acceptedMs'> {
   kafkaVersion?: string | undefined;
   /** Production has no failover and no follower, so no timeout shortens the failure of its broker. */
   hasSingleBroker?: boolean;
+  /** Asks what the advice will be when the team has removed its hazards. */
+  isMadeSafe?: boolean;
   library: AdvisedLibrary;
   /** The clients with this library, and `service`. Without any, only the cluster gets advice. */
   owners: readonly string[];

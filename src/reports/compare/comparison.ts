@@ -3,6 +3,7 @@
  * first, then the cells with changes, the worst first.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import {
   bold,
   group,
@@ -25,6 +26,7 @@ import {
   hasOtherKafka,
   listCertainFailures,
 } from '../../judge/analysis/compare/compare.ts';
+import { countDifferences, type Difference } from '../../judge/analysis/compare/differences.ts';
 import { type JudgedComparison, verdicts } from '../../judge/analysis/compare/judge.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { describeUnusedRuns } from '../run/describe.ts';
@@ -33,6 +35,8 @@ import {
   describeErrorsSinceBase,
   describeRateChange,
   explainDiffering,
+  formatBriefVerdict,
+  formatChangedValue,
   formatDifference,
   formatFindings,
   formatMedian,
@@ -93,7 +97,7 @@ function describeFolders(compared: ComparedFolders, all: boolean, isBrief: boole
 }
 
 /** "suite core, started 2026-11-25 02:00: 97 runs; not used: 2 inconclusive, 1 not run". */
-function describeSide({ what, startedAt, runs }: ComparedFolders['base']): string {
+export function describeSide({ what, startedAt, runs }: ComparedFolders['base']): string {
   const unused = describeUnusedRuns(runs);
   const start = formatTimestamp(startedAt);
   return `${shortenList(what)}, started ${start}: ${pluralize(runs.conclusive, 'run')}${unused === '' ? '' : `; not used: ${unused}`}`;
@@ -101,17 +105,18 @@ function describeSide({ what, startedAt, runs }: ComparedFolders['base']): strin
 
 /** Each difference once, with the number of affected cells. */
 function describeDifferences(cells: readonly ComparedCell[], all: boolean): string[] {
-  const byName = Map.groupBy(
-    cells.flatMap(({ differences }) => differences),
-    (difference) => difference,
-  );
-  const byExtent = Map.groupBy(byName.keys(), (difference) => byName.get(difference)!.length);
-  return [...byExtent]
-    .sort(([one], [other]) => other - one)
-    .map(([extent, differences]) => {
-      const where = extent === cells.length ? '' : ` in ${pluralize(extent, 'experiment')}`;
-      return `changed${where}: ${formatList(differences, '; ', all)}`;
-    });
+  const byExtent = Map.groupBy(countDifferences(cells), ({ extent }) => extent);
+  return Array.from(byExtent, ([extent, differences]) => {
+    const where = extent === cells.length ? '' : ` in ${pluralize(extent, 'experiment')}`;
+    return `changed${where}: ${formatDifferences(differences, all)}`;
+  });
+}
+
+/** What somebody has changed is always listed. Another version of Kafka can have hundreds of new defaults. */
+function formatDifferences(differences: readonly Difference[], all: boolean): string {
+  const chosen = differences.filter(({ isReported }) => !isReported);
+  const texts = [...chosen, ...differences.filter(({ isReported }) => isReported)].map(formatChangedValue);
+  return formatList(texts, '; ', all, Math.max(maxListed, chosen.length));
 }
 
 function guaranteeSection(cells: readonly ComparedCell[]): Table<string> {
@@ -160,15 +165,6 @@ function overallSection({ overall }: ComparedFolders, isBrief: boolean): Table<s
   return { title: 'All experiments together', heads, rows };
 }
 
-const briefDoubts: Record<NonNullable<JudgedComparison['doubt']>, string> = {
-  'too few runs': 'too few runs',
-  'may be chance': 'not significant',
-  'may be too small': 'may be negligible',
-  ongoing: 'outage did not end',
-  'machine stalled': 'machine stalled',
-  'machine overloaded': 'machine overloaded',
-};
-
 function cellSection(
   { cell, comparisons, differences }: ComparedCell,
   { neededRuns, cells }: ComparedFolders,
@@ -176,7 +172,9 @@ function cellSection(
   isBrief: boolean,
 ): Table<string> {
   // The first section lists the differences that all cells have.
-  const own = differences.filter((each) => cells.some((other) => !other.differences.includes(each)));
+  const own = differences.filter((each) =>
+    cells.some((other) => !other.differences.some((its) => isDeepStrictEqual(its, each))),
+  );
   // Another mode or version is no regression to search for: readers want the same rows for each experiment.
   const isSideBySide = hasOtherKafka(cell);
   const sides = isSideBySide ? nameSides(cell.base[0]!, cell.head[0]!) : ['BASE', 'HEAD'];
@@ -187,16 +185,16 @@ function cellSection(
   const omitted = repeated === 0 ? '' : `, without ${pluralize(repeated, 'repetition')} in HEAD`;
   return {
     title: `${cellName(cell)}, ${formatSizes(cell.base.length, cell.head.length - repeated)}${omitted}`,
-    notes: own.length === 0 ? [] : [`changed: ${formatList(own, '; ', false)}`],
+    notes: own.length === 0 ? [] : [`changed: ${formatDifferences(own, false)}`],
     heads: ['', ...sides, ...(isBrief ? ['difference', ''] : ['difference (95 % CI)', 'p', ''])],
     rows: shown.flatMap((each) => {
-      const { measure, base, head, adjustedP, verdict, doubt } = each;
+      const { measure, base, head, adjustedP } = each;
       const row = [
         measure.label,
         formatMedian(base, measure),
         formatMedian(head, measure),
         ...(isBrief
-          ? [formatDifference(each, false), doubt === undefined ? verdict : briefDoubts[doubt]]
+          ? [formatDifference(each, false), formatBriefVerdict(each)]
           : [formatDifference(each), formatP(adjustedP), formatVerdict(each, neededRuns)]),
       ];
       if (base.startMs + head.startMs === 0) return [row];
@@ -262,9 +260,9 @@ function worstFirst(a: JudgedComparison, b: JudgedComparison): number {
 
 const maxListed = 6;
 
-function formatList(texts: readonly string[], separator: string, all: boolean): string {
-  if (all || texts.length <= maxListed) return texts.join(separator);
-  return `${texts.slice(0, maxListed).join(separator)}${separator}and ${texts.length - maxListed} more (--all lists them)`;
+function formatList(texts: readonly string[], separator: string, all: boolean, most = maxListed): string {
+  if (all || texts.length <= most) return texts.join(separator);
+  return `${texts.slice(0, most).join(separator)}${separator}and ${texts.length - most} more (--all lists them)`;
 }
 
 /** By the last cell of a row. */

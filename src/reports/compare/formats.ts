@@ -1,6 +1,13 @@
-import { formatCount, formatDuration, formatInterval, pluralize } from '../../base/text/words.ts';
+import {
+  formatCount,
+  formatDuration,
+  formatInterval,
+  pluralize,
+  shortenText,
+} from '../../base/text/words.ts';
 import { getPatienceMs } from '../../judge/analysis/compare/cells.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
+import type { Difference } from '../../judge/analysis/compare/differences.ts';
 import { hasOtherRate } from '../../judge/analysis/compare/input-rate.ts';
 import { type JudgedComparison, type Sample, significanceLevel } from '../../judge/analysis/compare/judge.ts';
 import type { ComparedMeasure } from '../../judge/analysis/compare/measures.ts';
@@ -8,6 +15,32 @@ import type { Violations } from '../../judge/analysis/compare/new-damage.ts';
 import type { MedianInterval } from '../../judge/numbers/median.ts';
 import { describeNewErrors } from '../../judge/numbers/new-errors.ts';
 import { defaultProbeTimeoutMs } from '../../model/history/measures/workload.ts';
+
+const maxValueLength = 40;
+
+/** "Kafka 3.9.2 -> 4.3.1", "controller:broker.session.timeout.ms (default) -> 4000". */
+export function formatChangedValue({ name, before, after }: Difference): string {
+  if (before === after) return `${name} is hidden and may differ`;
+  // Two long commands often differ only near their ends.
+  const common = [...before].findIndex((character, i) => character !== after[i]);
+  const skipped = Math.max(0, (common < 0 ? before.length : common) - maxValueLength / 2);
+  const isLong = Math.max(before.length, after.length) > maxValueLength;
+  const shorten = (value: string): string =>
+    shortenText(isLong && skipped > 0 ? `…${value.slice(skipped)}` : value, maxValueLength);
+  return `${name} ${shorten(before)} -> ${shorten(after)}`;
+}
+
+const briefDoubts: Record<NonNullable<JudgedComparison['doubt']>, string> = {
+  'too few runs': 'too few runs',
+  'may be chance': 'not significant',
+  'may be too small': 'may be negligible',
+  ongoing: 'outage did not end',
+  'machine stalled': 'machine stalled',
+  'machine overloaded': 'machine overloaded',
+};
+
+export const formatBriefVerdict = ({ verdict, doubt }: JudgedComparison): string =>
+  doubt === undefined ? verdict : briefDoubts[doubt];
 
 /** "8.4 s", "≥ 60.0 s" for an ongoing outage, "not seen"; for the outcome, "2 of 8". */
 export function formatMedian({ values, median, ongoing }: Sample, measure: ComparedMeasure): string {

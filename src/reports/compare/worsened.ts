@@ -37,6 +37,7 @@ import {
   describeErrorsSinceBase,
   describeRateChange,
   explainDiffering,
+  formatChangedValue,
   formatMedian,
   formatMedianDifference,
 } from './formats.ts';
@@ -93,7 +94,7 @@ export function listImprovements(compared: ComparedFolders): string[] {
   ];
 }
 
-function describeImprovements(compared: ComparedFolders, { cell }: ComparedCell): string[] {
+export function describeImprovements(compared: ComparedFolders, { cell }: ComparedCell): string[] {
   const { repaired, shorter, isPassingAgain, hadBrokenCheck } = findImprovements(compared, cell);
   const phrases = [
     ...repaired.map(({ label, count }) => `${label}: 0 instead of ${formatCount(count)}`),
@@ -297,7 +298,7 @@ function describeErratic(cells: readonly ComparedCell[]): string[] {
 /** Those that most of these cells have come first, because they are the likeliest cause. */
 function describeDifferences(cells: readonly ComparedCell[]): string[] {
   const byText = Map.groupBy(
-    cells.flatMap(({ differences }) => differences),
+    cells.flatMap(({ differences }) => differences.map(formatChangedValue)),
     (text) => text,
   );
   const common = [...byText]

@@ -157,19 +157,14 @@ export function pageData(results: Results, options: PageOptions = {}): PageData 
   const known = [...experiments].filter(([name]) => names.has(name));
   const compared = previous && compareFolders(previous, results);
   const worse = mapWorseRuns(compared && selectRegressions(compared));
-  const objectives = answerNight(results, compared);
-  // Packed results have no files of their runs.
-  for (const cause of objectives?.causes ?? []) if (cause.file && !hasFile(cause.file)) delete cause.file;
+  const objectives = answerNight(results, compared, hasFile);
   const risks = objectives ? undefined : results.assessment && answerRisks(results.assessment);
   return {
     ...results,
-    results: results.results.map(({ run, ...result }) => ({
-      ...result,
-      word: nameResult({ ...result, run }),
-      reasons: result.reason === undefined ? [] : [result.reason],
-      ...(run !== undefined && runParts(run, configs, listCausesOfRun(objectives, result))),
+    results: results.results.map((result) => ({
+      ...pageResult(result, configs, listCausesOfRun(objectives, result)),
       subject: experiments.get(result.experiment)?.subject,
-      worse: run && worse.get(run),
+      worse: result.run && worse.get(result.run),
     })),
     configs,
     experiments: Object.fromEntries(known.map(([name, { shows }]) => [name, { shows }])),
@@ -200,6 +195,18 @@ function pageImpact(results: readonly Result[]): PageData['impact'] {
     clients: results.every(({ run }) => !run || hasClients(run)) ? showClients(results) : [],
   };
 }
+
+/** @param configs gets the configuration of the run, unless it has a similar one */
+export const pageResult = (
+  { run, ...result }: Result,
+  configs: Settings[] = [],
+  causes: readonly WordedCause[] = [],
+): PageResult => ({
+  ...result,
+  word: nameResult({ ...result, run }),
+  reasons: result.reason === undefined ? [] : [result.reason],
+  ...(run !== undefined && runParts(run, configs, causes)),
+});
 
 function runParts(run: Run, configs: Settings[], causes: readonly WordedCause[]): Partial<PageResult> {
   const { effectiveConfig, ...cluster } = run.cluster;

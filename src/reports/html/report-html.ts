@@ -31,19 +31,22 @@ export function reportHtml(
     ...options
   }: PageOptions & Partial<RunFiles> = {},
 ): string {
-  const data = compressToFit(pageData(results, options), { addTimeline, readNodeLogs });
+  const verdict = findOnlyVerdict(results.results);
+  const title = `${verdict === undefined ? '' : `${verdict}: `}${shortenList(results.what)}`;
+  return renderPage(title, pageData(results, options), { addTimeline, readNodeLogs });
+}
+
+/** A file with the scripts in page/, and the data that they show. */
+export function renderPage(title: string, shown: ShownRuns, files: RunFiles): string {
+  const data = compressToFit(shown, files);
   const { script, style } = readPage();
   const body = `<noscript><p>This report needs JavaScript. The same results are in run.json in the folder of each run.</p></noscript>
 <main id="page" tabindex="-1"></main>
 <script type="application/octet-stream" id="data">${data}</script>`;
-  const verdict = findOnlyVerdict(results.results);
-  return htmlFile(
-    `${verdict === undefined ? '' : `${verdict}: `}${shortenList(results.what)} – kafka-chaos`,
-    style,
-    body,
-    script,
-  );
+  return htmlFile(`${title} – kafka-chaos`, style, body, script);
 }
+
+type ShownRuns = Pick<PageData, 'results' | 'leftOut'>;
 
 /**
  * Reads what the folders of the runs have, only when it is written: thousands of runs do not fit into memory
@@ -68,7 +71,7 @@ const omissions: {
   { what: 'all timelines', part: 'timeline', concerns: () => true },
 ];
 
-function compressToFit(data: PageData, { addTimeline, readNodeLogs }: RunFiles): string {
+function compressToFit(data: ShownRuns, { addTimeline, readNodeLogs }: RunFiles): string {
   for (let count = 0; ; count++) {
     const omitted = omissions.slice(0, count);
     const has = (wanted: 'nodeLogs' | 'timeline', result: PageResult) =>
@@ -94,7 +97,7 @@ const runsAtOnce = 100;
 
 /** Base64 of deflated JSON; undefined as soon as it is too long. */
 function compress(
-  { results, ...about }: PageData,
+  { results, ...about }: ShownRuns,
   complete: (result: PageResult) => PageResult,
   maxLength: number,
 ): string | undefined {

@@ -8,6 +8,7 @@ import { formatCount, formatDuration } from '../../base/text/words.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { computeMedianInterval } from '../../judge/numbers/median.ts';
 import {
+  areStartsKnown,
   findRecoveredAtMs,
   measureKafkaRecoveryMs,
   measureStartMs,
@@ -34,6 +35,8 @@ export function formatRecovery(
 ): { median: string; interval: string } | undefined {
   const times = runs
     .filter(hasKafkaFault)
+    // The recovery counts from the end of the start.
+    .filter((run) => areStartsKnown(run) || findRecoveredAtMs(run) === null)
     .map((run) => (findRecoveredAtMs(run) === null ? Infinity : measureKafkaRecoveryMs(run)!));
   const spread = computeSpread(times.map((ms) => ({ ms, ongoing: false })));
   if (spread === undefined) return undefined;

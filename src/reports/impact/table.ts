@@ -4,7 +4,6 @@ import { formatCount, formatDuration, formatKnown, indent, wrapText } from '../.
 import { countLost } from '../../judge/diagnosis/diagnose.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
-import { getWholeWait } from '../../judge/numbers/activities.ts';
 import { computeSpread, formatSpreadParts, type Spread, sumFindings } from '../../judge/numbers/repeats.ts';
 import { getLongestOutage, getResolutionMs } from '../../model/history/measures/outages.ts';
 import type { Availability } from '../../model/history/measures/windows.ts';
@@ -49,7 +48,7 @@ const readProbe: Record<string, Read> = {
 
 const readClient = (client: string): Record<string, Read> => ({
   writes: (run) => run.clients[client]?.produce,
-  reads: (run) => getWholeWait(run.groups[client]),
+  reads: (run) => run.groups[client]?.silence,
 });
 
 const listClients = (run: Run | undefined): string[] =>

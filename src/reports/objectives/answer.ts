@@ -23,16 +23,17 @@ import {
   isSingleExperiment,
 } from '../../judge/verdicts/outcomes.ts';
 import { listWorsened, listWorsenings } from '../compare/worsened.ts';
-import { type ListedGap, summarizeGaps } from '../gap-summary.ts';
+import { type ListedGap, nameGaps } from '../gap-summary.ts';
 import { aboutRecovery, addUpErrors, formatErrors } from '../impact/figures.ts';
-import { describeOutageRisks, qualifyPass } from '../outage-risks.ts';
-import { listRiskNotes } from '../risks.ts';
+import { describeOutageRisks, nameOutageRisks, qualifyPass } from '../outage-risks.ts';
+import { listRiskNotes, nameLesserRisks } from '../risks.ts';
+import { describeAcceptance } from '../run/acceptance.ts';
 import { partyNames } from '../run/names.ts';
 import type { Qualifications } from '../sections.ts';
 import { describeCauses, describeHarm, type WordedCause } from './causes.ts';
 import { describeMissingTopics, describeUnchecked, listUnchecked } from './caveats.ts';
 import { listNextSteps } from './next-steps.ts';
-import { type AnswerRow, forcedSign, listRows } from './rows.ts';
+import { type AnswerRow, explainForced, listRows } from './rows.ts';
 import { describeUnlimitedOutages } from './unlimited-outages.ts';
 
 export interface ObjectivesAnswer {
@@ -44,7 +45,7 @@ export interface ObjectivesAnswer {
   /** Whose longest outage each column shows. */
   parties: string[];
   rows: AnswerRow[];
-  /** The errors of all runs, for a table without their column. */
+  /** The most frequent errors of all runs, for a table without their column. */
   errors: string;
   /** How to read the table. */
   legend: string[];
@@ -52,7 +53,7 @@ export interface ObjectivesAnswer {
   changes?: string[];
   /** What the answer does not cover. */
   notes: Text[];
-  /** The same for the terminal, with only a summary of the lesser risks, and of what was not checked. */
+  /** The same for the terminal: what the reader has to know or do now, and one line about the gaps. */
   briefNotes: Text[];
 }
 
@@ -73,7 +74,14 @@ export function hasAnswer(suite: Results): boolean {
   return !isSingleExperiment(suite) || runs.some((run) => run.outcome === 'failed' && isExperiment(run));
 }
 
-export function answerNight(suite: Results, compared?: ComparedFolders): ObjectivesAnswer | undefined {
+/** Whether a path from the folder of the results exists. Packed results have no files of their runs. */
+export type HasFile = (path: string) => boolean;
+
+export function answerNight(
+  suite: Results,
+  compared?: ComparedFolders,
+  hasFile: HasFile = () => true,
+): ObjectivesAnswer | undefined {
   if (!hasAnswer(suite)) return undefined;
   const diagnosis = diagnose(suite, compared);
   const results = getFinalResults(suite.results);
@@ -95,14 +103,13 @@ export function answerNight(suite: Results, compared?: ComparedFolders): Objecti
         ? [`${pluralize(diagnosis.interrupted.length, 'more experiment')} did not run`]
         : []),
     ].join('; '),
-    causes,
+    causes: causes.map(({ file, ...cause }) => (file && hasFile(file) ? { ...cause, file } : cause)),
     parties: diagnosis.parties.map((party) => partyNames[party]),
     rows,
-    errors: formatErrors(addUpErrors(runs.filter((run) => !hasLeftCluster(run))), 5),
-    legend: explainRows(rows),
+    errors: formatErrors(addUpErrors(runs.filter((run) => !hasLeftCluster(run))), 2),
+    legend: explainRows(rows, diagnosis),
     ...(compared && { changes: listChanges(diagnosis, compared) }),
-    notes: listNotes(diagnosis, suite, runs, added, { gaps, isBrief: false }),
-    briefNotes: listNotes(diagnosis, suite, runs, added, { gaps, isBrief: true }),
+    ...listNotes(diagnosis, suite, runs, added, gaps),
   };
 }
 
@@ -117,12 +124,13 @@ function listOutageRisks({ changes, causes }: Diagnosis, { assessment }: Results
   );
 }
 
-const explainRows = (rows: readonly AnswerRow[]): string[] =>
-  [
-    rows.some(({ outages }) => outages.some((text) => text.endsWith(forcedSign))) &&
-      `${forcedSign} The experiment forces this outage, so no limit applies.`,
-    rows.some(({ recovery }) => recovery !== '–') && aboutRecovery,
-  ].filter((line) => line !== false);
+const explainRows = (rows: readonly AnswerRow[], { experiments }: Diagnosis): string[] => [
+  ...explainForced(rows),
+  ...(experiments.some(({ runs }) => runs > 1)
+    ? ['If an experiment ran several times, its row shows the worst run.']
+    : []),
+  ...(rows.some(({ recovery }) => recovery !== '–') ? [aboutRecovery] : []),
+];
 
 /** @param damage to records, which is worse than any outage */
 function createHeadline(
@@ -222,16 +230,9 @@ function askExtensions(
   };
 }
 
-const listChanges = ({ verdict, interrupted }: Diagnosis, compared: ComparedFolders): string[] => [
-  // The headline has counted what did not run.
-  ...listWorsened(
-    interrupted.length > 0 ? { ...compared, gaps: ['the night is incomplete'] } : compared,
-    true,
-  ),
-  ...(verdict === 'worse' && compared.head.isGated
-    ? ['If that is intended, run again with --accept-worse and the names of the experiments.']
-    : []),
-];
+// The headline has counted what did not run.
+const listChanges = ({ interrupted }: Diagnosis, compared: ComparedFolders): string[] =>
+  listWorsened(interrupted.length > 0 ? { ...compared, gaps: ['the night is incomplete'] } : compared, true);
 
 function listGaps(
   { parties }: Diagnosis,
@@ -255,30 +256,49 @@ function listNotes(
   suite: Results,
   runs: readonly Run[],
   added: Required<Qualifications>,
-  { gaps, isBrief }: { gaps: ListedGap[]; isBrief: boolean },
-): Text[] {
+  gaps: readonly ListedGap[],
+): Pick<ObjectivesAnswer, 'notes' | 'briefNotes'> {
   const { causes, parties, interrupted } = diagnosis;
   const { skipped = [], assessment } = suite;
-  return [
-    ...describeOutageRisks(listOutageRisks(diagnosis, suite)).map(
-      ({ title, lines }) => `Risk of ${title}: ${lines.join(' ')}`,
-    ),
+  const outageRisks = listOutageRisks(diagnosis, suite);
+  const findings = [
     ...(runs.some(({ objectives }) => objectives?.isClientAssumed) ? [aboutAssumedClient] : []),
     ...describeUnlimitedOutages(runs),
     ...added.notes,
     // The computed risks name the accepted topics already.
     ...(assessment?.risks.some(({ accepted }) => accepted) ? [] : describeAcceptedTopics(runs)),
-    ...Array.from(
-      Map.groupBy(skipped, ({ reason }) => reason),
-      ([reason, same]) =>
-        `Skipped ${shortenList(same.map(({ experiment }) => experiment).join(', '))}: ${reason}.`,
-    ),
-    ...added.tolerated,
-    ...(assessment ? listRiskNotes(assessment, isBrief ? { remediesIn: 'the report' } : {}) : []),
-    ...(isSingleExperiment(suite) ? [] : describeMissingTopics(runs, parties)),
-    ...(isBrief ? summarizeGaps(gaps) : new Set(gaps.map(describeUnchecked))),
+  ];
+  const steps = [
+    ...(diagnosis.verdict === 'worse' && suite.isGated
+      ? ['To accept what got worse, run again with --accept-worse and the names of the experiments.']
+      : []),
     ...listNextSteps(causes, suite, interrupted.length > 0),
   ];
+  const ofSkipped = skipped.map(({ experiment }) => ({ subject: `the experiment ${experiment}` }));
+  return {
+    notes: [
+      ...describeOutageRisks(outageRisks).map(({ title, lines }) => `Risk of ${title}: ${lines.join(' ')}`),
+      ...findings,
+      ...Array.from(
+        Map.groupBy(skipped, ({ reason }) => reason),
+        ([reason, same]) =>
+          `Skipped ${shortenList(same.map(({ experiment }) => experiment).join(', '))}: ${reason}.`,
+      ),
+      ...added.tolerated,
+      ...(assessment ? listRiskNotes(assessment) : []),
+      ...(isSingleExperiment(suite) ? [] : describeMissingTopics(runs, parties)),
+      ...new Set(gaps.map(describeUnchecked)),
+      ...steps,
+    ],
+    briefNotes: [
+      ...nameOutageRisks(outageRisks),
+      ...findings,
+      ...added.tolerated,
+      ...(assessment ? nameLesserRisks(assessment) : []),
+      ...nameGaps([...gaps, ...ofSkipped], 'the report'),
+      ...steps,
+    ],
+  };
 }
 
 /** Every failure of a broker meets such a topic, so it is named once instead of in each row. */
@@ -287,5 +307,5 @@ const describeAcceptedTopics = (runs: readonly Run[]): Set<string> =>
     runs
       .flatMap(listUsedAcceptances)
       .filter(isOnlyForTopics)
-      .map(({ topics, why }) => `Accepted: outages of ${shortenList(topics.join(', '))} (${why}).`),
+      .map((each) => `Accepted: ${describeAcceptance(each)}.`),
   );

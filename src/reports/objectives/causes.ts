@@ -186,12 +186,11 @@ function describeRisk(cause: DiagnosedCause<'risk'>, night: Night): Wording {
   const action = capitalize(cause.evidence.remedy);
   const files = findPatchedPath(name, night.patched ?? []) ?? 'your files';
   const source = `${isOfRequests ? 'seen in the requests of your service' : `computed from ${files}`} (${name})`;
-  if (cause.harm === 'records')
-    return {
-      action,
-      evidence: [...describeHarm(cause, night), `probable cause, ${source}: ${problem}`],
-      advice,
-    };
+  if (cause.harm === 'records') {
+    // As in other causes, the reason follows the worst harm.
+    const evidence = describeHarm(cause, night).toSpliced(1, 0, `probable cause, ${source}: ${problem}`);
+    return { action, evidence, advice };
+  }
   // The problem of the risk says already that its topics cannot be written to.
   const outages = cause.includes.filter(({ harm }) => harm === 'outage');
   const explained = outages.flatMap(({ occurrences }) => occurrences).sort((a, b) => b.value! - a.value!);

@@ -39,32 +39,46 @@ export function listNextSteps(
   return [...steps, suggestRepetition(when, night)];
 }
 
-function listChangeSteps(
-  causes: readonly DiagnosedCause[],
-  { patched = [], unpatched = [] }: Night,
-): string[] {
-  const changes = causes.flatMap(({ changes }) => changes);
-  const copies = patched.filter(({ isCopy }) => isCopy);
-  const [ofService] = changes.flatMap(
-    (change) => (change.owner === 'service' && findPatchedPath(getChangeKey(change), patched)) || [],
-  );
-
-  const isInPatch = (change: SettingChange): boolean =>
-    findPatchedPath(getChangeKey(change), patched) !== undefined;
+function listChangeSteps(causes: readonly DiagnosedCause[], night: Night): string[] {
+  const { patched = [] } = night;
+  const isInPatch = (change: SettingChange): boolean => isPatchedChange(change, patched);
   const isPatched = (cause: DiagnosedCause): boolean =>
     cause.kind === 'risk'
       ? findPatchedPath(cause.evidence.name, patched) !== undefined
       : cause.changes.length > 0 && cause.changes.every(isInPatch);
   const others = causes.flatMap((cause, i) => (isPatched(cause) ? [] : `${i + 1}`));
-  const needsBrokersFirst =
-    changes.some((change) => isOfCluster(change) && !isInPatch(change)) &&
-    changes.some((change) => change.library !== undefined && isInPatch(change));
   return [
     patched.length > 0 &&
       `${patchName} makes the changes in ${listPaths(patched)}. Apply it with "git apply".`,
     patched.length > 0 &&
       others.length > 0 &&
       `The patch is not enough for ${others.length === 1 ? 'cause' : 'causes'} ${joinWithAnd(others)}. Make the remaining changes by hand.`,
+    ...listPatchCautions(
+      causes.flatMap(({ changes }) => changes),
+      night,
+    ),
+    causes.some(({ harm }) => harm === 'outage') &&
+      `To see what shorter timeouts cost: ${programName} recommend --verbose`,
+    'To live with a weakness, add it to "accept" in the project file.',
+  ].filter((line) => typeof line === 'string');
+}
+
+export const isPatchedChange = (change: SettingChange, patched: readonly PatchedFile[]): boolean =>
+  findPatchedPath(getChangeKey(change), patched) !== undefined;
+
+/** What a team has to do besides applying the patch. */
+export function listPatchCautions(
+  changes: readonly SettingChange[],
+  { patched = [], unpatched = [] }: Pick<Night, 'patched' | 'unpatched'>,
+): string[] {
+  const copies = patched.filter(({ isCopy }) => isCopy);
+  const [ofService] = changes.flatMap(
+    (change) => (change.owner === 'service' && findPatchedPath(getChangeKey(change), patched)) || [],
+  );
+  const needsBrokersFirst =
+    changes.some((change) => isOfCluster(change) && !isPatchedChange(change, patched)) &&
+    changes.some((change) => change.library !== undefined && isPatchedChange(change, patched));
+  return [
     ...explainUnpatched(unpatched),
     needsBrokersFirst &&
       'Change the brokers before you deploy the patch, because the new client timeouts depend on the new broker timeouts.',
@@ -72,13 +86,11 @@ function listChangeSteps(
       `Editing ${listPaths(copies)} changes only the test cluster. Production must change too.`,
     ...patched.map(({ caution }) => caution),
     ofService && `If your service does not read ${ofService}, give it these settings too.`,
-    causes.some(({ harm }) => harm === 'outage') &&
-      `To see what shorter timeouts cost: ${programName} recommend`,
-    'To live with a weakness, add it to "accept" in the project file.',
   ].filter((line) => typeof line === 'string');
 }
 
-const listPaths = (files: readonly PatchedFile[]): string => joinWithAnd(files.map(({ path }) => path));
+export const listPaths = (files: readonly PatchedFile[]): string =>
+  joinWithAnd(files.map(({ path }) => path));
 
 /** Says which changes the patch leaves out, and why. The causes list their values. */
 

@@ -1,4 +1,4 @@
-/** The table of a night: a row for each experiment, with the longest outage of each party. */
+/** The table of a night: a row for each experiment, with the figures of its worst run. */
 import { formatCount, formatKnown, shortenList } from '../../base/text/words.ts';
 import type { ComparedFolders } from '../../judge/analysis/compare/compare.ts';
 import { listExcludedRuns } from '../../judge/analysis/compare/improvements.ts';
@@ -9,7 +9,6 @@ import { hasLeftCluster } from '../../judge/extensions/installed.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
-import { getRepeatKey } from '../../judge/numbers/repeats.ts';
 import { explainDoubt, getDoubt } from '../../judge/verdicts/checks/explain-doubt.ts';
 import { isKafkaAcceptedImplicitly } from '../../judge/verdicts/objectives/acceptances.ts';
 import { expectLimits } from '../../judge/verdicts/objectives/expectations.ts';
@@ -21,7 +20,6 @@ import {
   formatRecovery,
   listRemarks,
 } from '../impact/figures.ts';
-import { selectMeasured } from '../tables.ts';
 import { describeOutcome, labelRun } from './causes.ts';
 
 export interface AnswerRow extends Pick<DiagnosedExperiment, 'experiment' | 'index' | 'outcome' | 'causes'> {
@@ -61,8 +59,7 @@ export function listRows(
   return diagnosis.experiments.map((diagnosed) => {
     const { experiment, index, outcome, causes, accepted, outages } = diagnosed;
     const worst = results.find((each) => each.index === index)!;
-    const repeats = results.filter((each) => getRepeatKey(each) === getRepeatKey(worst));
-    const runs = selectMeasured(repeats.flatMap(({ run }) => run ?? []));
+    const runs = worst.run ? [worst.run] : [];
     const probed = runs.filter((run) => !hasLeftCluster(run));
     const earlierRuns = compared && listEarlierRuns(worst, compared);
     const bars = diagnosis.parties.map((party) => {
@@ -95,7 +92,12 @@ export function listRows(
 }
 
 /** Marks an outage that no limit applies to. */
-export const forcedSign = '*';
+const forcedSign = '*';
+
+export const explainForced = (rows: readonly AnswerRow[]): string[] =>
+  rows.some(({ outages }) => outages.some((text) => text.endsWith(forcedSign)))
+    ? [`${forcedSign} The experiment forces this outage, so no limit applies.`]
+    : [];
 
 function formatForcedOutage(runs: readonly Run[], party: Party): string {
   const outage = findForcedOutage(runs, party);

@@ -1,6 +1,7 @@
 /** The answer about a team's objectives in the terminal and in Markdown. */
 
 import { join } from 'node:path';
+import { max, sort } from 'd3-array';
 import {
   aside,
   type Block,
@@ -18,10 +19,12 @@ import {
 import { formatBlocks, layOutRows, renderTerminal, terminalSigns } from '../../base/document/terminal.ts';
 import { wrapText } from '../../base/text/words.ts';
 import type { Result } from '../../judge/formats/suite-json.ts';
+import { countOutcomes, outcomeOrder } from '../../judge/verdicts/outcomes.ts';
 import { listReasonTexts } from '../run/summary.ts';
 import type { ObjectivesAnswer } from './answer.ts';
 import type { WordedCause } from './causes.ts';
 import { omitReasons } from './omit-repeated.ts';
+import { type AnswerRow, explainForced } from './rows.ts';
 
 /** The table of a single experiment adds only its reasons, and the longest outages of several runs. */
 function isTableNeeded(rows: ObjectivesAnswer['rows'], isOneRun: boolean): boolean {
@@ -29,26 +32,96 @@ function isTableNeeded(rows: ObjectivesAnswer['rows'], isOneRun: boolean): boole
   return !isOneRun && rows[0]!.bars.some((bar) => bar !== null);
 }
 
+/** How much of a night the terminal shows. The reports always have all of it. */
+interface Extent {
+  rows: number;
+  /** Of the comparison with the baseline. */
+  changes: number;
+  /** Of each cause. Its advice is never shortened, because it can have a safeguard. */
+  evidence: number;
+}
+
+const everything: Extent = { rows: Infinity, changes: Infinity, evidence: Infinity };
+const fewestRows = 4;
+
+/** From the longest to the shortest. */
+function listExtents({ length }: readonly AnswerRow[]): Extent[] {
+  const counts = Array.from({ length: Math.max(0, length - fewestRows) }, (_, i) => length - 1 - i);
+  return [
+    everything,
+    ...[length, ...counts].map((rows) => ({ ...everything, rows, changes: 4 })),
+    ...[3, 2, 1].map((most) => ({ rows: fewestRows, changes: most, evidence: most })),
+    { rows: 2, changes: 1, evidence: 1 },
+  ];
+}
+
+/** A screen has 25 lines for a green answer, and 50 for up to three causes. The totals need some of them. */
+const countRoom = ({ outcome, causes }: ObjectivesAnswer): number =>
+  outcome === 'passed' && causes.length === 0 ? 22 : 45 + 15 * Math.max(0, causes.length - 3);
+
 /**
  * @param folder of the results, as the user would type it
  * @param results the final attempts. If there is only one, its summary has the verdict and the reasons
  * already
+ * @param isVerbose shows all of a night, even if it does not fit one screen
  */
-export function formatAnswer(answer: ObjectivesAnswer, folder = '', results: readonly Result[] = []): string {
-  const { outcome, rows, changes = [], briefNotes } = answer;
+export function formatAnswer(
+  answer: ObjectivesAnswer,
+  folder = '',
+  results: readonly Result[] = [],
+  isVerbose = false,
+): string {
+  const { outcome, rows, changes = [] } = answer;
   const onlyRun = results.length === 1 ? results[0]!.run : undefined;
   const reasons = onlyRun ? listReasonTexts(onlyRun) : [];
   const causes = answer.causes.map((cause) => omitReasons(cause, reasons));
+  const format = (extent: Extent): string =>
+    [
+      onlyRun ? '' : `\n${formatBlocks(headline(outcome, answer.headline))}`,
+      formatBlocks(
+        showCauses(
+          causes.map((cause) => ({ ...cause, evidence: cause.evidence.slice(0, extent.evidence) })),
+          folder,
+        ),
+      ),
+      isTableNeeded(rows, onlyRun !== undefined) ? `${formatTable(answer, extent.rows)}\n\n` : '',
+      formatBlocks(
+        group(
+          [...shortenChanges(changes, extent.changes), ...(isVerbose ? answer.notes : answer.briefNotes)].map(
+            aside,
+          ),
+        ),
+      ),
+    ].join('');
+  if (isVerbose || rows.length === 1) return format(everything);
+  const texts = listExtents(rows).map(format);
+  return texts.find((text) => text.split('\n').length - 1 <= countRoom(answer)) ?? texts.at(-1)!;
+}
+
+/** The first line is the answer of the gate, and what got worse comes next. */
+function shortenChanges(changes: readonly string[], most: number): readonly string[] {
+  if (changes.length <= most + 1) return changes;
   return [
-    onlyRun ? '' : `\n${formatBlocks(headline(outcome, answer.headline))}`,
-    formatBlocks(showCauses(causes, folder)),
-    isTableNeeded(rows, onlyRun !== undefined) ? `${formatTable(answer)}\n\n` : '',
-    formatBlocks(group(changes.map(aside)), group(briefNotes.map(aside))),
-  ].join('');
+    ...changes.slice(0, most),
+    `The report has ${changes.length - most} more lines of this comparison.`,
+  ];
+}
+
+/** Keeps the order of the rows. Those that did not pass come before the longest outages. */
+function selectRows(rows: readonly AnswerRow[], most: number): AnswerRow[] {
+  const worst = sort(
+    rows,
+    ({ outcome }) => outcomeOrder.indexOf(outcome),
+    ({ reasons }) => reasons.length === 0,
+    ({ lost = '0' }) => lost === '0',
+    ({ bars }) => -(max(bars, (bar) => bar?.ms) ?? 0),
+  ).slice(0, most);
+  return rows.filter((row) => worst.includes(row));
 }
 
 /** Each row has its notes below it. */
-function formatTable({ parties, rows, errors, legend }: ObjectivesAnswer): string {
+function formatTable({ parties, rows: all, errors }: ObjectivesAnswer, most: number): string {
+  const rows = selectRows(all, most);
   const names = parties.map((name) => name.replace('your ', ''));
   const heads = ['Longest outage of', ...names, 'Recovery', ...(rows[0]?.lost ? ['Lost'] : []), ''];
   const cells = rows.map(({ label, outages, recovery, lost = [], reference }) =>
@@ -64,9 +137,16 @@ function formatTable({ parties, rows, errors, legend }: ObjectivesAnswer): strin
       ...notes.map((text) => `      ${wrapText(text, 72).join('\n        ')}`),
     ];
   });
-  // The summary of a single experiment has its errors already.
-  const notes = [...(rows.length > 1 ? [`Producer errors: ${errors}.`] : []), ...legend];
-  return [`    ${head}`, ...body, '', renderTerminal(group(notes.map(aside)))].join('\n').trimEnd();
+  const others = countOutcomes(all.filter((row) => !rows.includes(row))).map(
+    ({ outcome, times }) => `${times} ${outcome}`,
+  );
+  const notes = [
+    ...(others.length > 0 ? [`The report has the other experiments: ${others.join(', ')}.`] : []),
+    ...explainForced(rows),
+    // The summary of a single experiment has its errors already.
+    ...(all.length > 1 ? [`Producer errors: ${errors}.`] : []),
+  ];
+  return [`    ${head}`, ...body, renderTerminal(group(notes.map(aside)))].join('\n').trimEnd();
 }
 
 const showCauses = (causes: readonly WordedCause[], folder = ''): Block[] =>

@@ -39,6 +39,7 @@ import {
   formatStart,
   hasKafkaFault,
 } from '../impact/figures.ts';
+import { describeAcceptance } from './acceptance.ts';
 import { describeBudget, describeWidenedBounds } from './budget.ts';
 import { describeDelays, isOfKafkajsGroup, summarizeDelays } from './delays.ts';
 import { describeActions } from './describe.ts';
@@ -148,11 +149,7 @@ function summarizePast({ decision, wholeCluster }: Run): SummaryRow {
 
 const qualifyOutcome = (run: Run): SummaryRow[] =>
   [
-    row(
-      'accepted',
-      'Accepted',
-      listUsedAcceptances(run).map(({ why }) => why),
-    ),
+    row('accepted', 'Accepted', listUsedAcceptances(run).map(describeAcceptance)),
     row('not-checked', 'Not checked', [
       ...new Set(
         (run.decision?.notChecked ?? listUncheckedObjectives(run)).map(

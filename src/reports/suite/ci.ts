@@ -21,7 +21,7 @@ import type { Result, Results } from '../../judge/formats/suite-json.ts';
 import { nameVariant } from '../../judge/verdicts/outcomes.ts';
 import { explainOutcome } from '../../judge/verdicts/reasons.ts';
 import { listWorsened, listWorsenedOf } from '../compare/worsened.ts';
-import { answerNight } from '../objectives/answer.ts';
+import { answerNight, type HasFile } from '../objectives/answer.ts';
 import { listCauseLines } from '../objectives/text.ts';
 import { detailRun } from '../run/details.ts';
 import { summarizeRun } from '../run/summary.ts';
@@ -43,8 +43,12 @@ const problems = { passed: undefined, failed: 'failure', inconclusive: 'error', 
  * own.
  * @param compared the results and earlier ones: the output of a run begins with what got worse
  */
-export function junitXml(suite: Results, compared?: ComparedFolders): string {
-  const cases = [...listRiskCases(suite), ...listGateCases(compared), ...listRunCases(suite, compared)];
+export function junitXml(suite: Results, compared?: ComparedFolders, hasFile?: HasFile): string {
+  const cases = [
+    ...listRiskCases(suite),
+    ...listGateCases(compared),
+    ...listRunCases(suite, compared, hasFile),
+  ];
   const suites = Array.from(
     Map.groupBy(cases, (each) => each.suite),
     ([name, own]) =>
@@ -88,8 +92,8 @@ function listGateCases(compared: ComparedFolders | undefined): TestCase[] {
   ];
 }
 
-function listRunCases(suite: Results, compared: ComparedFolders | undefined): TestCase[] {
-  const answer = answerNight(suite, compared);
+function listRunCases(suite: Results, compared: ComparedFolders | undefined, hasFile?: HasFile): TestCase[] {
+  const answer = answerNight(suite, compared, hasFile);
   const counted = new Set(selectCounted(suite, compared));
   const worsened = mapWorseRuns(compared && selectRegressions(compared), listWorsenedOf);
   return [...Map.groupBy(suite.results, ({ experiment }) => experiment).values()].flatMap((same) => {

@@ -65,7 +65,7 @@ import {
   hasKafkaFault,
   listRemarks,
 } from '../impact/figures.ts';
-import { answerNight } from '../objectives/answer.ts';
+import { answerNight, type HasFile } from '../objectives/answer.ts';
 import { showAnswer } from '../objectives/text.ts';
 import { answerRisks, showRisks } from '../risks.ts';
 import { nameCluster, outageLabels } from '../run/names.ts';
@@ -90,10 +90,10 @@ function nameGateOutcome(compared: ComparedFolders): string {
 }
 
 /** @param compared the suite and earlier results */
-export function summaryMd(suite: Results, compared?: ComparedFolders): string {
+export function summaryMd(suite: Results, compared?: ComparedFolders, hasFile?: HasFile): string {
   const { what, startedAt, seed, parallel, results, assessment } = suite;
   const { length: missed } = listMissedRisks(assessment);
-  const answer = answerNight(suite, compared);
+  const answer = answerNight(suite, compared, hasFile);
   const risks = assessment && !answer && showRisks(answerRisks(assessment), 'markdown');
   const last = getFinalResults(results);
   const retries = results.length - last.length;

@@ -56,7 +56,8 @@ export function describeRemark(remark: Remark): string {
       return `You have raised ${remark.name} to ${remark.current}, so the advice does not shorten it. As a result, if ${getFailure(remark.failure).title}, clients wait for up to ${formatDuration(remark.advisedMs)}. A lower value has its own cost: ${remark.cost}`;
     case 'withheld': {
       const effect = remark.failsWrites ? ' Until then, writes fail during an outage.' : '';
-      return `The advice withholds a change of ${joinWithAnd(remark.names)}, because ${explainHazard(remark.hazard)}.${effect}`;
+      const later = remark.later ? ` After that, you can set ${joinWithAnd(remark.later)}.` : '';
+      return `The advice withholds a change of ${joinWithAnd(remark.names)}, because ${explainHazard(remark.hazard)}.${effect}${later}`;
     }
     case 'unknown-pause':
       return `Your longest pause is unknown, so a shortened timeout still outlasts a pause of ${formatDuration(remark.toleratedMs)}, as the session of your brokers does now. For shorter timeouts, specify --longest-pause.`;

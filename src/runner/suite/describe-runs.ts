@@ -2,7 +2,7 @@
 
 import { maskData } from '../../base/secrets/mask-data.ts';
 import { boundOf } from '../../base/text/quantity.ts';
-import { formatDuration, pluralize } from '../../base/text/words.ts';
+import { formatDuration, pluralize, shortenList } from '../../base/text/words.ts';
 import type { Objectives } from '../../judge/formats/objectives.ts';
 import { formatBound, formatMeasure } from '../../judge/numbers/format-measure.ts';
 import { describeIgnored, formatSettingName } from '../../kafka/clients/ignored-settings.ts';
@@ -95,7 +95,8 @@ export function describeObjectives(objectives: Objectives | undefined, topics?: 
       : []),
     ...(objectives === undefined ? [] : describeLimits(objectives)),
     ...(objectives?.accepted ?? []).flatMap((each) => {
-      const ofTopics = each.topics.map((name) => `${name} may be unavailable`);
+      const ofTopics =
+        each.topics.length === 0 ? [] : [`${shortenList(each.topics.join(', '))} may be unavailable`];
       const limits = describeLimits(each);
       if (limits.length + ofTopics.length === 0) return [];
       const scope = each.isGeneral && limits.length > 0 ? ', but not for outages of Kafka itself' : '';

@@ -4,7 +4,7 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import { UsageError } from '../../base/errors.ts';
@@ -45,6 +45,7 @@ export function writePatch(
   folder: string,
   listed: readonly SettingChange[],
   setup: PatchSetup,
+  name = patchName,
 ): { patched: PatchedFile[]; unpatched: UnpatchedPart[] } {
   const hasWeakAcks = setup.risks.some((risk) => isOpenRisk(risk) && risk.name === 'weak-acks');
   const changes = hasWeakAcks ? [safeAcks, ...listed] : listed;
@@ -64,7 +65,10 @@ export function writePatch(
       covers: [...new Set(done.flatMap(({ covers }) => covers))],
     });
   }
-  if (diffs.length > 0) writeWholeFile(join(folder, patchName), Buffer.concat(diffs));
+  if (diffs.length > 0) {
+    mkdirSync(folder, { recursive: true });
+    writeWholeFile(join(folder, name), Buffer.concat(diffs));
+  }
   return { patched, unpatched };
 }
 

@@ -1,8 +1,8 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { compare as command } from '../../../src/entry/commands/compare.ts';
 import type { Request } from '../../../src/entry/commands/definitions/index.ts';
@@ -135,4 +135,58 @@ test('refuses a folder that contains the other one', async () => {
       /have runs in common, .* specify two separate folders/,
     );
   }
+});
+
+describe('a night that failed, and the night after its fix', () => {
+  function writeNight(name: string, outcome: 'failed' | 'passed', outageMs: number, value: string): string {
+    const topics = ['a', 'b', 'c', 'd', 'e', 'f'].map((topic) => ({
+      name: `topic-${topic}`,
+      replicationFactor: 3,
+      config: { 'min.insync.replicas': value },
+      others: 0,
+    }));
+    const consumer = Object.fromEntries(Array.from({ length: 9 }, (_, i) => [`timeout.${i}.ms`, value]));
+    const run = literalRun({ outcome, setup: { settings: { consumer }, topics } }, outageMs);
+    const night = { ...literalResults([literalResult({ outcome, run })]), isGated: true };
+    if (outcome === 'failed') run.safety.lost = 121;
+    return written(night, name);
+  }
+  const writeNights = () =>
+    [writeNight('n1', 'failed', 41_000, '1'), writeNight('n2', 'passed', 16_000, '2')] as const;
+
+  test('are compared, with every changed setting once', async () => {
+    expect(await compare(...writeNights(), {})).toBe(0);
+    const text = printed.replaceAll(/\s+/g, ' ');
+    expect(text).toContain('writes unavailable 41.0 s 16.0 s');
+    expect(text).toContain('0 instead of 121');
+    expect(text.match(/min\.insync\.replicas/g)).toHaveLength(1);
+    expect(text.match(/timeout\.\d\.ms 1 -> 2/g)).toHaveLength(9);
+  });
+
+  test('give the gate no baseline', async () => {
+    expect(await compare(...writeNights(), { gate: true })).toBe(2);
+    expect(printed).toContain('nothing to compare');
+  });
+
+  test('are compared if the failed night is one of several', async () => {
+    const nights = join(place, 'nights');
+    mkdirSync(nights);
+    for (const name of ['nights/1', 'nights/2']) writeNight(name, 'failed', 41_000, '1');
+    for (const [i, name] of readdirSync(nights).entries()) {
+      const path = join(nights, name, 'suite.json');
+      const startedAt = new Date(i * 86_400_000).toISOString();
+      writeFileSync(path, JSON.stringify({ ...JSON.parse(readFileSync(path, 'utf8')), startedAt }));
+    }
+    expect(await compare(nights, writeNight('n3', 'passed', 16_000, '2'), {})).toBe(0);
+    expect(printed).toMatch(/writes unavailable +41\.0 s +16\.0 s/);
+  });
+
+  test('get a page, which replaces an earlier one', async () => {
+    const [nights, out] = [writeNights(), join(place, 'fix.html')];
+    for (const flags of [{ format: 'html', out }, { out }] as const) {
+      expect(await compare(...nights, flags)).toBe(0);
+      expect(readFileSync(out, 'utf8')).toContain('<title>Before and after');
+    }
+    expect(printed).toContain(`Report  ${out}`);
+  });
 });

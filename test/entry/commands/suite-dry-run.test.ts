@@ -79,6 +79,18 @@ test('the summary has the risks, and what was not checked', async () => {
   expect(text).toMatch(/too-few-replicas: .* Not checked: .*your internal topics/);
 });
 
+test('thousands of accepted topics and many gaps do not make it longer', async () => {
+  const topics = Array.from({ length: 4_000 }, (_, i) => `scratch-${i}`);
+  const project = files['kafka-chaos.yaml'].replace(
+    'accept: {',
+    `accept: { all: { topics: [${topics}], why: scratch },`,
+  );
+  const { lines, text } = await dryRun(['run'], { 'kafka-chaos.yaml': project });
+  expect(lines.length).toBeLessThanOrEqual(50);
+  expect(text).toContain('and 3995 more may be unavailable');
+  expect(lines.filter((line) => line.includes('(see --verbose)'))).toHaveLength(1);
+});
+
 test('"clients" has a summary and --verbose too', async () => {
   expect((await dryRun(['clients'])).text).not.toContain('boot ');
   expect((await dryRun(['clients', '--verbose'])).text).toContain('boot ');

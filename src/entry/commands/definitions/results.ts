@@ -2,8 +2,7 @@
 
 import type { CommandDefinition } from '../../../session/options/command.ts';
 import { option, text, yes } from '../../../session/options/option.ts';
-import { readFormat } from '../../../session/options/shared-options.ts';
-import { decimal } from '../../../session/options/values.ts';
+import { decimal, oneOf } from '../../../session/options/values.ts';
 
 export const resultCommands = {
   report: {
@@ -45,13 +44,21 @@ export const resultCommands = {
         'ignore differences in durations below this many milliseconds (default: 250)',
         decimal,
       ),
-      format: option('<format>', 'text or markdown (default: text)', readFormat),
-      out: text('<file>', 'also write the comparison to this Markdown file'),
+      format: option(
+        '<format>',
+        'text, markdown, or html for a page with both timelines (default: text)',
+        oneOf(['text', 'markdown', 'html']),
+      ),
+      out: text(
+        '<file>',
+        'also write the comparison to this file, as Markdown or as the page (default for the page: comparison.html)',
+      ),
     },
     examples: [
       'compare results/monday results/tuesday',
       'compare results/monday results/tuesday --all',
       'compare results/monday results/tuesday --gate',
+      'compare results/monday results/tuesday --format html',
     ],
   },
   check: {

@@ -81,7 +81,7 @@ const serviceDamage = ofExpectation<ServiceDamage>({
     // Allowed duplicates would distract from the missing inputs.
     const hidesDuplicates = service.expect === 'at-least-once' && Boolean(service.lost || service.late);
     const first = service.firstAffected?.filter(({ result }) => result !== 'duplicated' || !hidesDuplicates);
-    const lines = nameFirstInputs(first).map(([label, text]) => `${label}: ${text}`);
+    const lines = nameFirstInputs(service, first).map(([label, text]) => `${label}: ${text}`);
     return {
       ...explainDamage(evidence),
       brief: measure === 'service.violations' ? answerService(service).text : undefined,

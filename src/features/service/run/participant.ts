@@ -29,6 +29,7 @@ import {
 } from './experiment/service.ts';
 import { describeSteps } from './experiment/service-commands.ts';
 import { explainMissedService, validateServiceUse } from './experiment/service-use.ts';
+import { identifyBuild } from './identify-build.ts';
 import { shareOfStragglers } from './late-outputs.ts';
 import type { RunningService } from './running-service.ts';
 import { startService } from './service.ts';
@@ -41,6 +42,8 @@ export const catchUpMessage = 'waiting for the remaining output, and for late du
 
 interface KeptService extends AsyncDisposable {
   running: RunningService;
+  /** As it was when the service started. */
+  build: Record<string, string> | undefined;
   /** The experiments that it has been through. */
   failures: string[];
 }
@@ -104,13 +107,13 @@ export const service: ParticipantKind<ServiceOptions | undefined> = {
     const { cluster, experiment, report, emit, signal } = scene;
     const found = cluster.takeKeptService?.() as KeptService | undefined;
     const kept = found ?? (await startFreshService(scene, wanted));
-    const { running, failures } = kept;
+    const { running, build, failures } = kept;
     const endsInstance = listFaults(experiment.method).some(
       ({ fault }) => findFault(fault).needsService === 'instance',
     );
     join({
       addFacts({ workload }) {
-        workload.service = { ...workload.service!, rate: running.rate };
+        workload.service = { ...workload.service!, rate: running.rate, ...(build && { build }) };
       },
       controls: { service: running, userService: describeToEngine(running) },
       prepareForFault: () => running.prepareForFault(endsInstance),
@@ -173,6 +176,7 @@ async function startFreshService(scene: Scene, wanted: ServiceOptions): Promise<
         ? 'consumer and producer settings do not affect the services of a Compose project'
         : 'consumer and producer settings affect your service only if it reads KAFKA_CHAOS_CONSUMER_SETTINGS and KAFKA_CHAOS_PRODUCER_SETTINGS',
     );
+  const build = isOfTeam ? await identifyBuild(workload.service!) : undefined;
   await using cleanUp = new AsyncDisposableStack();
   // The connections of a run end with it.
   const admin = cluster.keepService ? cleanUp.use(openAdmin(cluster.access, 'kafka-chaos')) : scene.admin;
@@ -190,7 +194,7 @@ async function startFreshService(scene: Scene, wanted: ServiceOptions): Promise<
     ),
   );
   const resources = cleanUp.move();
-  return { running, failures: [], [Symbol.asyncDispose]: () => resources.disposeAsync() };
+  return { running, build, failures: [], [Symbol.asyncDispose]: () => resources.disposeAsync() };
 }
 
 /** Topics with the names of kafka-chaos are deleted after each run. */

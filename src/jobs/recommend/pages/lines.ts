@@ -45,7 +45,13 @@ const strimziPlaces = {
   controller: 'spec.kafka.config, which controllers share with brokers',
 };
 
-export function formatChanges(changes: readonly Change[], syntax: Syntax, namesLibrary: boolean): string[] {
+/** @param isBrief leaves out the old value, the gain and the cost of each line */
+export function formatChanges(
+  changes: readonly Change[],
+  syntax: Syntax,
+  namesLibrary: boolean,
+  isBrief = false,
+): string[] {
   const byPlace = Map.groupBy(changes, ({ role, isForTransactions }): string =>
     isForTransactions ? 'transactions' : role,
   );
@@ -58,19 +64,22 @@ export function formatChanges(changes: readonly Change[], syntax: Syntax, namesL
       const own =
         library &&
         syntax.ofOwnFiles?.find((each) => each.library === library && (each.role ?? role) === role);
-      const lines = same.map((change) => formatChange(change, own ?? (isForeign ? plainSyntax : syntax)));
+      const lines = same.map((change) =>
+        formatChange(change, own ?? (isForeign ? plainSyntax : syntax), isBrief),
+      );
       const owner = same[0]!.topics ?? (namesLibrary && (library === 'other' ? 'your service' : library));
       return `${title}${owner ? ` (${owner})` : ''}\n${indent(lines.join('\n'))}`;
     });
   });
 }
 
-function formatChange(change: Change, syntax: Syntax): string {
+function formatChange(change: Change, syntax: Syntax, isBrief: boolean): string {
   const { role, library, key, name, value, current, gain, cost } = change;
   const before =
     library === 'other' || change.isAssumed ? [] : [`Was ${formatValue(library, key, current)}.`];
   const comment = (sign: string, ...more: string[]): string =>
-    wrapText([...before, gain, `Cost: ${cost}`, ...more].join(' '), 75)
+    wrapText([...(isBrief ? [] : [...before, gain, `Cost: ${cost}`]), ...more].join(' '), 75)
+      .filter((line) => line !== '')
       .map((line) => `${sign} ${line}\n`)
       .join('');
   if (role !== 'producer' && role !== 'consumer') {

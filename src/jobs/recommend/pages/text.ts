@@ -3,7 +3,7 @@
 import { renderTable } from '../../../base/document/terminal.ts';
 import { formatDuration, pluralize, wrapParagraph } from '../../../base/text/words.ts';
 import { aboutStalledDisk } from '../../../judge/diagnosis/causes/stalled-disk.ts';
-import { type Advice, isMet, isMissed, mergeLibraries } from '../../../judge/timeouts/advise.ts';
+import { type Advice, isMet, isMissed, mergeLibraries, type Outage } from '../../../judge/timeouts/advise.ts';
 import type { Change } from '../../../judge/timeouts/change.ts';
 import {
   findLongest,
@@ -30,10 +30,12 @@ export interface Presentation {
   syntax: Syntax;
   /** Some partitions are unavailable for as long as one broker is down. */
   lacksReplicas: boolean;
+  /** Leaves out what each setting costs, and what no advice covers. */
+  isBrief?: boolean;
 }
 
 export function formatAdvice(all: readonly Advice[], presentation: Presentation): string[] {
-  const { maxOutageMs, syntax, lacksReplicas } = presentation;
+  const { maxOutageMs, syntax, lacksReplicas, isBrief } = presentation;
   const changes = maxOutageMs === undefined ? [] : mergeLibraries(all.flatMap((each) => each.changes));
   const { deliberate = [], ofProvider = [] } = Object.groupBy(
     all.flatMap(({ kept }) => kept),
@@ -56,10 +58,12 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
       ...noteUnknownBrokerLimits(all[0]!.situation, changes).map(describeRemark),
       ...describeSituation(all),
     ]).join('\n'),
-    ...estimated.map((advice) => formatOutages(advice, all.length > 1, presentation)),
+    formatOutages(estimated, presentation),
     ...wrapEach([
       ...(lacksReplicas ? [needsReplicas] : explainLongestMiss(all)),
-      ...(maxOutageMs === undefined ? [] : [...explainBacklog(estimated), explainStalledDisk(all)]),
+      ...(maxOutageMs === undefined || isBrief
+        ? []
+        : [...explainBacklog(estimated), explainStalledDisk(all)]),
     ]),
     describe([
       ...noteKept(ofProvider),
@@ -68,7 +72,7 @@ export function formatAdvice(all: readonly Advice[], presentation: Presentation)
     ]).join('\n'),
     describe(changes.length === 0 ? [] : all.flatMap(noteLonger)).join('\n'),
     ...wrapEach(changes.flatMap(({ name, risk }) => (risk ? `Before you change ${name}: ${risk}` : []))),
-    ...formatChanges(changes, syntax, all.length > 1),
+    formatChanges(changes, syntax, all.length > 1, isBrief).join(isBrief ? '\n' : '\n\n'),
   ];
 }
 
@@ -164,30 +168,40 @@ export function describeSetting(
     : `Keep ${subject} at ${present}.`;
 }
 
-function formatOutages(
-  { outages, situation, changes }: Advice,
-  hasSeveral: boolean,
-  { maxOutageMs, lacksReplicas }: Presentation,
-): string {
-  // The estimates depend on the library.
-  if (situation.owners.length === 0 || outages.length === 0) return '';
-  const heads = [
-    hasSeveral
-      ? `Estimated outage of ${situation.seen || situation.library === 'other' ? 'your service' : situation.library} if`
-      : 'Estimated longest outage if',
+/** One table. With several libraries, each has one column, because their estimates differ. */
+function formatOutages(all: readonly Advice[], presentation: Presentation): string {
+  const shown = all.filter(({ situation, outages }) => situation.owners.length > 0 && outages.length > 0);
+  if (shown.length === 0) return '';
+  const hasChanges = shown.some(({ changes }) => changes.length > 0);
+  const times = [
     'now',
-    ...(changes.length === 0 ? [] : [maxOutageMs === undefined ? 'at best' : 'with the changes']),
+    ...(hasChanges ? [presentation.maxOutageMs === undefined ? 'at best' : 'with the changes'] : []),
   ];
-  const rows = outages.map((outage) => {
-    const { failure, currentMs, advisedMs, isOfKafka } = outage;
-    const verdict = isMissed(outage) ? ' (too long)' : ' (accepted)';
-    const mark = advisedMs > (maxOutageMs ?? Infinity) ? verdict : '';
-    const times = [formatDuration(currentMs), formatDuration(advisedMs) + mark].slice(1 - heads.length);
-    const isEndless = lacksReplicas && !failure.isOfConsumer;
-    return [
-      isOfKafka ? `${failure.title} (Kafka only)` : failure.title,
-      ...times.map((time) => (isEndless ? 'until it is back' : time)),
-    ];
+  const nameFailure = ({ failure, isOfKafka }: Outage): string =>
+    isOfKafka ? `${failure.title} (Kafka only)` : failure.title;
+  const rows = [...new Set(shown.flatMap(({ outages }) => outages.map(nameFailure)))].map((name) => {
+    const cells = shown.map(({ outages }) => {
+      const outage = outages.find((each) => nameFailure(each) === name);
+      return outage ? formatEstimates(outage, presentation).slice(-times.length) : ['–'];
+    });
+    return [name, ...(shown.length === 1 ? cells[0]! : cells.map((each) => [...new Set(each)].join(' -> ')))];
   });
-  return renderTable({ heads, rows });
+  const title = 'Estimated longest outage if';
+  if (shown.length === 1) return renderTable({ heads: [title, ...times], rows });
+  const text = renderTable({ heads: [title, ...shown.map(nameUser)], rows });
+  return hasChanges ? `${text}\n  Each estimate is "${times.join(' -> ')}".` : text;
+}
+
+function nameUser({ situation: { library, seen } }: Advice): string {
+  if (library === 'other') return 'your service';
+  return seen ? `your service (${library})` : library;
+}
+
+/** @returns the outage now, and with the changes */
+function formatEstimates(outage: Outage, { maxOutageMs, lacksReplicas }: Presentation): string[] {
+  const { failure, currentMs, advisedMs } = outage;
+  if (lacksReplicas && !failure.isOfConsumer) return ['until it is back', 'until it is back'];
+  const verdict = isMissed(outage) ? ' (too long)' : ' (accepted)';
+  const mark = advisedMs > (maxOutageMs ?? Infinity) ? verdict : '';
+  return [formatDuration(currentMs), formatDuration(advisedMs) + mark];
 }

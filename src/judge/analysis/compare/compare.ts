@@ -9,7 +9,8 @@ import { listUsedAcceptances } from '../../verdicts/objectives/acceptances.ts';
 import { findWholeOutage, listJudgedOutages } from '../../verdicts/objectives/limits.ts';
 import { isTooSlowForBaseline } from '../../verdicts/outcomes.ts';
 import { countRuns } from '../run-counts.ts';
-import { type Cell, findDifferences, type MatchOptions, matchCells } from './cells.ts';
+import { type Cell, type MatchOptions, matchCells } from './cells.ts';
+import { type Difference, findDifferences } from './differences.ts';
 import { listGaps } from './gaps.ts';
 import { findRateChange, hasOtherRate, isServiceDuration, selectComparable } from './input-rate.ts';
 import { type Comparison, compareValues, type JudgedComparison, judgeAll, type Threshold } from './judge.ts';
@@ -39,7 +40,7 @@ export interface ComparedCell {
   longerOutages: LongerOutage[];
   brokenGuarantees: BrokenGuarantee[];
   newFailures: NewFailure[];
-  differences: string[];
+  differences: Difference[];
   /** The user has accepted whatever got worse in it. */
   isAccepted: boolean;
   /** What looks worse is repeated, as in `run --since`. */

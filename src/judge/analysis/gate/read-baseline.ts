@@ -44,12 +44,32 @@ export function readBaseline(folder: string, except?: string): Results {
   if (isJudged(folder) || (judged && nights.length === 0))
     throw new UsageError(`${folder} has no earlier results than ${except}; specify another folder`);
   const isPlain = !judged && nights.length <= 1 && unread.size === 0 && !suites.some((each) => each.isGated);
-  if (!isPlain) return replayNights(nights, unread);
+  return isPlain ? readWholeNight(folder) : replayNights(nights, unread);
+}
+
+function readWholeNight(folder: string): Results {
   const night = readResults(folder, 'not run');
   return { ...night, damaged: listDamage(night) };
 }
 
-/** The same for the suites in these folders. */
+/**
+ * Like `readBaseline`, for a comparison that is no gate. The night before a fix has usually failed, so its
+ * runs count although no baseline would have them.
+ */
+export function readEarlierResults(folder: string): Results {
+  const { suites, unread } = listSuites(findNights(folder));
+  const nights = groupIntoNights(suites);
+  if (nights.length <= 1 && unread.size === 0) return readWholeNight(folder);
+  const { results, excluded = [], ...about } = replayNights(nights, unread);
+  const known = new Set(results.map(getRepeatKey));
+  const { added = [], others = [] } = Object.groupBy(excluded, (each) =>
+    each.run && !known.has(getRepeatKey(each)) ? 'added' : 'others',
+  );
+  const all = [...results, ...added].map((result, index) => ({ ...result, index }));
+  return { ...about, results: all, excluded: others };
+}
+
+/** The baseline of the suites in these folders. */
 export function buildBaseline(folders: readonly string[]): Results {
   const { suites, unread } = listSuites(folders);
   return replayNights(groupIntoNights(suites), unread);

@@ -6,7 +6,7 @@ import uPlot from 'uplot';
 import type { Span } from '../../../judge/verdicts/checks/unavailability.ts';
 import { colour, type Pen } from './canvas.ts';
 import { type Child, h } from './dom.ts';
-import { followKeys, type Zoom } from './keyboard.ts';
+import { followKeys, limitZoom, type Zoom } from './keyboard.ts';
 
 export interface Chart {
   /** Its element has the class `chart-<name>`. */
@@ -33,14 +33,14 @@ export interface Backdrop {
   before(pen: Pen): void;
 }
 
-/** A span on the time axis, in ms since the run began. The axis shows 0 at `originMs`. */
-export interface TimeSpan extends Span {
+/** Charts of one run. The time axis shows 0 at `originMs`, which counts from the start of that run. */
+export interface Track {
+  charts: readonly Chart[];
+  backdrop: Backdrop;
   originMs: number;
 }
 
-interface Group {
-  backdrop: Backdrop;
-  originMs: number;
+interface Group extends Omit<Track, 'charts'> {
   whole: Zoom;
   /** uPlot synchronizes the cursors of charts with the same key. */
   key: string;
@@ -59,21 +59,24 @@ function storeZoom(key: string, value: string | undefined): void {
   history.replaceState(null, '', `${location.hash.split('?')[0]}${query.size > 0 ? '?' : ''}${query}`);
 }
 
-/** Until `signal` aborts, the charts follow the width of the page and its theme. */
+/**
+ * Until `signal` aborts, the charts follow the width of the page and its theme.
+ * @param span of the time axis
+ */
 export function chartGroup(
-  charts: readonly Chart[],
-  { originMs, fromMs, toMs }: TimeSpan,
-  backdrop: Backdrop,
+  tracks: readonly Track[],
+  { fromMs, toMs }: Span,
   signal: AbortSignal,
 ): HTMLElement {
   const plots: uPlot[] = [];
-  const readings: ((ms: number | null) => void)[] = [];
+  const readings: ((seconds: number | null) => void)[] = [];
   const whole = { min: fromMs / 1000, max: toMs / 1000 };
   const reset = h('button', { type: 'button', class: 'quiet reset' }, 'reset zoom');
   const element = h('div', { class: 'charts' }, reset);
   groupsByPage.set(signal, (groupsByPage.get(signal) ?? 0) + 1);
   const zoomKey = `zoom${groupsByPage.get(signal)}`;
-  const onZoom = (zoom: Zoom) => {
+  const onZoom = (wanted: Zoom) => {
+    const zoom = limitZoom(wanted, whole);
     reset.hidden = zoom.min === whole.min && zoom.max === whole.max;
     element.dataset.from = zoom.min.toFixed(3);
     element.dataset.to = zoom.max.toFixed(3);
@@ -82,18 +85,21 @@ export function chartGroup(
   };
   reset.addEventListener('click', () => onZoom(whole));
   const onCursor = (seconds: number | null) => {
-    for (const read of readings) read(seconds === null ? null : seconds * 1000 + originMs);
+    for (const read of readings) read(seconds);
   };
-  const group = { backdrop, originMs, whole, key: `charts-${Math.random()}`, onZoom, onCursor };
-  for (const [index, chart] of charts.entries()) {
+  const shared = { whole, key: `charts-${Math.random()}`, onZoom, onCursor };
+  const charts = tracks.flatMap(({ charts, ...track }) =>
+    charts.map((chart) => ({ chart, group: { ...shared, ...track } })),
+  );
+  for (const [index, { chart, group }] of charts.entries()) {
     const { name, title, note, read } = chart;
     const canvas = h('div', { class: 'canvas', role: 'img', 'aria-label': title, tabindex: '0' });
     const reading = h('span', { class: 'reading' });
     const caption = h('figcaption', h('h3', title), h('span', { class: 'note' }, note), reading);
     element.append(h('figure', { class: `chart chart-${name}` }, caption, canvas));
-    readings.push((ms) => {
-      const values = ms === null ? '' : (read?.(ms) ?? '');
-      reading.textContent = values && `${((ms! - originMs) / 1000).toFixed(2)} s · ${values}`;
+    readings.push((seconds) => {
+      const values = seconds === null ? '' : (read?.(seconds * 1000 + group.originMs) ?? '');
+      reading.textContent = values && `${seconds!.toFixed(2)} s · ${values}`;
     });
     const hasTimeAxis = index === 0 || chart.hasTimeAxis || index === charts.length - 1;
     const plot = createPlot(chart, group, hasTimeAxis, canvas);

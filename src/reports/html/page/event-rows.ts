@@ -1,6 +1,6 @@
 import { formatDuration } from '../../../base/text/words.ts';
 import type { Signals } from '../../../judge/extensions/view.ts';
-import { listStarts } from '../../../judge/numbers/recovery-time.ts';
+import { listKnownStarts } from '../../../judge/numbers/recovery-time.ts';
 import type { Timeline } from '../../../judge/numbers/timeline.ts';
 import type { Span } from '../../../judge/verdicts/checks/unavailability.ts';
 import { brokerName } from '../../../model/cluster/broker-name.ts';
@@ -44,7 +44,7 @@ export function faultRow({ actions, view }: PageRun, { faults, healing }: Bands)
 /** Nodes that start together share a bar. */
 export function startRow(run: PageRun): EventRow | null {
   const starts = Array.from(
-    Map.groupBy(listStarts(run), ({ toMs }) => toMs),
+    Map.groupBy(listKnownStarts(run), ({ toMs }) => toMs),
     ([toMs, same]) => {
       const fromMs = Math.min(...same.map((each) => each.fromMs));
       return {

@@ -4,6 +4,7 @@
  */
 
 import { storedModes } from '../../../model/cluster/mode.ts';
+import { nameCluster } from '../../run/names.ts';
 import type { PageData, PageResult } from '../page-data.ts';
 import { changeOf } from './changes.ts';
 import { h } from './dom.ts';
@@ -47,7 +48,9 @@ function matchesText({ experiments }: PageData, result: PageResult): boolean {
     ...[experiments[experiment]?.shows, ...reasons, run?.safety.lost ? 'lost' : ''],
     ...[...faults, ...Object.keys({ ...run?.errors, ...run?.clients, ...run?.groups })],
   ];
-  const text = texts.join(' ').toLowerCase();
+  const known = [...texts, nameCluster(result)].join(' ').toLowerCase();
+  // Modes and experiments say "zk", and descriptions and settings say "ZooKeeper".
+  const text = /zookeeper|zk/.test(known) ? `${known} zookeeper zk` : known;
   const words = (view.get('text') ?? '').toLowerCase().split(/\s+/);
   return words.every((word) => text.includes(word));
 }

@@ -13,6 +13,16 @@ const directions: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight
 const zoomFactors: Readonly<Record<string, number>> = { '+': 0.5, '=': 0.5, '-': 2, '0': Infinity };
 const narrowestSeconds = 0.05;
 
+const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
+
+/** In a narrower zoom, a bar would be millions of pixels wide, and drawing it would block the page. */
+export function limitZoom({ min, max }: Zoom, whole: Zoom): Zoom {
+  const width = Math.max(narrowestSeconds, max - min);
+  if (width >= whole.max - whole.min) return whole;
+  const from = clamp((min + max - width) / 2, whole.min, whole.max - width);
+  return { min: from, max: from + width };
+}
+
 /** @param reading shows the values under the cursor */
 export function followKeys(
   plot: uPlot,
@@ -20,7 +30,6 @@ export function followKeys(
   reading: HTMLElement,
   { whole, onZoom }: { whole: Zoom; onZoom(zoom: Zoom): void },
 ): void {
-  const clamp = (value: number, min: number, max: number) => Math.max(min, Math.min(max, value));
   let seconds = clamp(0, whole.min, whole.max);
   const showCursor = () => plot.setCursor({ left: plot.valToPos(seconds, 'x'), top: 1 });
   place.addEventListener('focus', () => {
@@ -39,9 +48,8 @@ export function followKeys(
     const step = ((directions[key] ?? 0) * (max - min)) / steps;
     seconds = clamp(clamp(seconds, min, max) + step, whole.min, whole.max);
     if (key in zoomFactors || seconds < min || seconds > max) {
-      const width = Math.max(narrowestSeconds, (max - min) * (zoomFactors[key] ?? 1));
-      const from = clamp(seconds - width / 2, whole.min, whole.max - width);
-      onZoom(width >= whole.max - whole.min ? whole : { min: from, max: from + width });
+      const half = ((max - min) * (zoomFactors[key] ?? 1)) / 2;
+      onZoom({ min: seconds - half, max: seconds + half });
     }
     // uPlot applies a zoom in a microtask.
     queueMicrotask(showCursor);

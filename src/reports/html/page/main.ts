@@ -7,7 +7,9 @@ import './style/sweep.css';
 import './style/run.css';
 import './style/charts.css';
 import './style/scatter.css';
+import type { ComparisonData } from '../comparison-html.ts';
 import type { PageData, PageResult } from '../page-data.ts';
+import { beforeAndAfter } from './before-and-after.ts';
 import { comparePage } from './compare.ts';
 import { h } from './dom.ts';
 import { readOverviewAddress } from './filter.ts';
@@ -29,7 +31,7 @@ showPage();
 printInLightColours();
 
 /** Reads the format that report-html.ts writes: base64 of deflated JSON. */
-async function loadData(): Promise<PageData> {
+async function loadData(): Promise<PageData | ComparisonData> {
   const text = document.getElementById('data')!.textContent!;
   const bytes = Uint8Array.from(atob(text.trim()), (character) => character.charCodeAt(0));
   const json = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
@@ -44,7 +46,7 @@ function showPage(): void {
   pageLifetime.abort();
   pageLifetime = new AbortController();
   container.replaceChildren(createPage(address, pageLifetime.signal));
-  const { verdict } = data;
+  const verdict = 'sides' in data ? undefined : data.verdict;
   document.title = `${verdict === undefined ? '' : `${verdict}: `}${container.querySelector('h1')?.textContent} – kafka-chaos`;
   if (isFirst) return;
   scrollTo(0, isOverview(address) ? overviewScroll : 0);
@@ -53,6 +55,7 @@ function showPage(): void {
 
 /** The overview of a single experiment would be one row, so the report opens with its timelines. */
 function findFirstAddress(): string {
+  if ('sides' in data) return '#/';
   const { results, tradeoff, previous, risks, sections } = data;
   const [first] = results;
   const hasMore =
@@ -71,6 +74,7 @@ function isOverview(hash: string): boolean {
 
 function createPage(hash: string, signal: AbortSignal): HTMLElement {
   const [path] = hash.split('?');
+  if ('sides' in data) return beforeAndAfter(data, path!, signal);
   const result = data.results.find((each) => runAddress(each) === path);
   if (result !== undefined) return runPage(data, result, signal);
   const named = data.results.find(({ experiment }) => experimentAddress(experiment) === path);

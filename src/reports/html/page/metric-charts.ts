@@ -133,6 +133,12 @@ function wrapErrorName(name: string): string {
 
 export const dashes = [[], [6, 3], [2, 2], [9, 3, 2, 3], [4, 2], [1, 3]];
 
+/** "2 in sync (brokers 1, 3)". A bare id would be read as the number that the chart draws. */
+const describeIsr = (ids: readonly number[]): string =>
+  ids.length === 0
+    ? 'none in sync'
+    : `${ids.length} in sync (${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')})`;
+
 /** The number of in-sync replicas of each partition. */
 export function isrChart({ leadership, lanes, durationMs }: Timeline): Chart | null {
   const partitions = lanes.map(({ partition }) => partition);
@@ -171,7 +177,7 @@ export function isrChart({ leadership, lanes, durationMs }: Timeline): Chart | n
     read(ms) {
       const words = partitions.map((partition) => {
         const step = stepsOf(partition).findLast(({ atMs }) => atMs <= ms);
-        return `partition ${partition}: ${step === undefined ? 'unknown' : step.isr.join(' ') || 'none'}`;
+        return `partition ${partition}: ${step === undefined ? 'unknown' : describeIsr(step.isr)}`;
       });
       return words.join(' · ');
     },

@@ -38,6 +38,7 @@ export function judgedBar(outage: OutageBar, scaleMs: number): HTMLElement {
       h('i', { class: 'least', style: `width:${percent(ms ?? 0, scaleMs)}` }),
       limitMs !== undefined && h('i', { class: 'limit', style: `left:${percent(limitMs, scaleMs)}` }),
     ),
+    h('small', { class: 'limit-text' }, describeLimit(outage)),
     earlierColumns(outage),
   );
 }

@@ -22,9 +22,14 @@ export function pictureSection(run: PageRun, timeline: DrawnTimeline, signal: Ab
   const faults = bands.faults.filter((_, i) => run.faults[i]?.evidence.instance === undefined);
   const show = (chart: OffsetChart): HTMLElement =>
     chartGroup(
-      [offsetChart(chart, picture, faultRow(run, { ...bands, faults }))],
-      { originMs: zeroMs, fromMs: chart.fromMs - zeroMs, toMs: chart.toMs - zeroMs },
-      backdropOf(bands),
+      [
+        {
+          charts: [offsetChart(chart, picture, faultRow(run, { ...bands, faults }))],
+          originMs: zeroMs,
+          backdrop: backdropOf(bands),
+        },
+      ],
+      { fromMs: chart.fromMs - zeroMs, toMs: chart.toMs - zeroMs },
       signal,
     );
   const formatTime = (atMs?: number): string =>

@@ -6,7 +6,9 @@
 import { type Row, rows } from '../../../base/document/blocks.ts';
 import { statusClass } from '../../../base/document/html.ts';
 import { formatLongDuration, formatUtc } from '../../../base/text/words.ts';
-import { isExperiment, listGrounds, nameVariant } from '../../../judge/verdicts/outcomes.ts';
+import { getRepeatKey } from '../../../judge/numbers/repeats.ts';
+import { getFinalResults, isExperiment, listGrounds, nameVariant } from '../../../judge/verdicts/outcomes.ts';
+import { listCausesOfRun } from '../../objectives/omit-repeated.ts';
 import { listClients } from '../../run/clients.ts';
 import { describeChanges } from '../../run/describe.ts';
 import { nameCluster } from '../../run/names.ts';
@@ -82,6 +84,7 @@ function heading(data: PageData, result: PageResult): HTMLElement {
     judgedOutages(run),
     answerList(run, reasons),
     objectives && causeBoxesOfRun(objectives, result),
+    pointToCauses(data, result),
     descriptionOf(data, experiment),
     change !== undefined && h('p', { class: 'under' }, `Compared with the earlier results: ${change.text}`),
     siblings.length > 0 &&
@@ -94,6 +97,16 @@ function heading(data: PageData, result: PageResult): HTMLElement {
         ),
       ),
   );
+}
+
+/** Of several repeats, only the worst has the causes, with the values to set. */
+function pointToCauses({ objectives, results }: PageData, result: PageResult): Child {
+  const worst = getFinalResults(results).find(
+    (each) => getRepeatKey(each) === getRepeatKey(result) && listCausesOfRun(objectives, each).length > 0,
+  );
+  if (worst === undefined || worst.index === result.index || result.outcome !== 'failed') return undefined;
+  const link = h('a', { href: runAddress(worst) }, `the page of run ${worst.n}`);
+  return h('p', 'For the causes and the values to set, see ', link, ', the worst run of this experiment.');
 }
 
 const summaryList = (labelled: readonly Row[]): Child => render(rows(labelled))[0];

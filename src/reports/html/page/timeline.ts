@@ -10,8 +10,8 @@ import { hasKafkaFault } from '../../impact/figures.ts';
 import type { PageRun } from '../page-data.ts';
 import type { DrawnTimeline } from '../run-view.ts';
 import { colour, type Pen } from './canvas.ts';
-import { type Backdrop, type Chart, chartGroup } from './chart.ts';
-import { aside, h, legend } from './dom.ts';
+import { type Backdrop, type Chart, chartGroup, type Track } from './chart.ts';
+import { aside, type Child, h, legend } from './dom.ts';
 import {
   type Bands,
   consumerRow,
@@ -82,13 +82,43 @@ const omittedNames = {
   stalls: 'stalls of the test machine',
 };
 
+type Part = 'events' | 'metrics';
+
 /** @param parts which charts to draw */
 export function timelineCharts(
-  { run, timeline }: DrawnRun,
+  drawn: DrawnRun,
   signal: AbortSignal,
-  { span, scales }: Frame = frameOf([{ run, timeline }]),
-  parts: readonly ('events' | 'metrics')[] = ['events', 'metrics'],
+  { span, scales }: Frame = frameOf([drawn]),
+  parts: readonly Part[] = ['events', 'metrics'],
 ): HTMLElement {
+  return h(
+    'div',
+    chartGroup([trackOf(drawn, scales, parts)], span, signal),
+    parts.includes('events') && noteOmissions(drawn),
+  );
+}
+
+/** Several runs on one time axis. Each chart is directly above the same chart of the next run. */
+export function pairedCharts(
+  runs: readonly (DrawnRun & { name: string })[],
+  signal: AbortSignal,
+  part: Part,
+): HTMLElement {
+  const { span, scales } = frameOf(runs);
+  const singles = runs.flatMap((drawn) => {
+    const track = trackOf(drawn, scales, [part]);
+    return track.charts.map((chart) => ({ track, chart, name: drawn.name }));
+  });
+  const tracks = [...Map.groupBy(singles, ({ chart }) => chart.title).values()]
+    .flat()
+    .map(({ track, chart, name }) => ({
+      ...track,
+      charts: [{ ...chart, title: `${name}: ${chart.title}` }],
+    }));
+  return h('div', chartGroup(tracks, span, signal), part === 'events' && runs.map(noteOmissions));
+}
+
+function trackOf({ run, timeline }: DrawnRun, scales: Scales, parts: readonly Part[]): Track {
   const bands = bandsOf(run, timeline);
   const metrics = () => [
     latencyChart(timeline, scales),
@@ -103,16 +133,14 @@ export function timelineCharts(
       part === 'events' ? [ownChart(run, timeline, bands), eventChart(run, timeline, bands)] : metrics(),
     )
     .filter((chart) => chart !== null);
+  return { charts, originMs: originMs(run), backdrop: backdropOf(bands) };
+}
+
+function noteOmissions({ timeline }: DrawnRun): Child {
   const omitted = Object.entries(timeline.leftOut).map(
     ([name, times]) => `${times} ${omittedNames[name as keyof Timeline['leftOut']]}`,
   );
-  return h(
-    'div',
-    chartGroup(charts, { originMs: originMs(run), ...span }, backdropOf(bands), signal),
-    parts.includes('events') &&
-      omitted.length > 0 &&
-      aside(`To stay readable, the chart leaves out ${omitted.join(', ')}.`),
-  );
+  return omitted.length > 0 && aside(`To stay readable, the chart leaves out ${omitted.join(', ')}.`);
 }
 
 /** Once on a page. */

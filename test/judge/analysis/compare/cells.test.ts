@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { cellName, findDifferences, matchCells } from '../../../../src/judge/analysis/compare/cells.ts';
+import { cellName, matchCells } from '../../../../src/judge/analysis/compare/cells.ts';
+import { findDifferences } from '../../../../src/judge/analysis/compare/differences.ts';
 import { countRuns } from '../../../../src/judge/analysis/run-counts.ts';
 import type { Result } from '../../../../src/judge/formats/suite-json.ts';
-import { explainDiffering } from '../../../../src/reports/compare/formats.ts';
+import { explainDiffering, formatChangedValue } from '../../../../src/reports/compare/formats.ts';
 import { literalRun } from '../../literal-results.ts';
 import { folder, repeats } from './literal-runs.ts';
 
@@ -139,7 +140,7 @@ const cluster = (effectiveConfig: Record<string, Record<string, string | null>>,
 });
 
 function differences(base: Result[], head: Result[]): string[] {
-  return matchCells(base, head).both.flatMap(findDifferences);
+  return matchCells(base, head).both.flatMap(findDifferences).map(formatChangedValue);
 }
 
 test('finds no difference between a run and itself', () => {
@@ -208,4 +209,22 @@ test('shortens long values', () => {
     repeats([1], {}, cluster({ 'broker-1': { a: 'y' } })),
   );
   expect(difference).toBe(`a ${'x'.repeat(39)}… -> y`);
+});
+
+test('shows the part in which two long values differ', () => {
+  const start = (jar: string) => repeats([1], {}, cluster({ 'broker-1': { a: `${'x'.repeat(60)} ${jar}` } }));
+  expect(differences(start('old.jar'), start('new.jar'))).toEqual([
+    expect.stringMatching(/^a …x+ old\.jar -> …x+ new\.jar$/),
+  ]);
+});
+
+test('finds another build of the service, but not one that only one side has recorded', () => {
+  const withBuild = (build?: Record<string, string>) => {
+    const service = { command: './app', instances: 1, rate: 20, ...(build && { build }) };
+    return repeats([1], {}, { workload: { ...literalRun().workload, service } });
+  };
+  expect(differences(withBuild({ 'Git commit': 'a1' }), withBuild({ 'Git commit': 'b2' }))).toEqual([
+    'build of the service (Git commit) a1 -> b2',
+  ]);
+  expect(differences(withBuild(), withBuild({ 'Git commit': 'b2' }))).toEqual([]);
 });
