@@ -79,9 +79,15 @@ async function printPlan(
   const { text, status } = await describeSession(plan, say, signal, isBrief ? summarizeSuite : undefined);
   stdout.write(text);
   if (suite !== undefined) stdout.write(outlineSuite(planned, seed, { parallel, isFresh: !isShared }));
-  if (assessment !== undefined)
-    stdout.write(`\n${formatRisks(assessment, [], { gapsIn: isBrief ? '--verbose' : undefined })}`);
-  for (const gap of listUnestimated(wholePlan)) stdout.write(`${wrapParagraph(describeGap(gap))}\n`);
+  const unestimated = listUnestimated(wholePlan);
+  if (assessment === undefined)
+    for (const gap of unestimated) stdout.write(`${wrapParagraph(describeGap(gap))}\n`);
+  else {
+    const notChecked = [...unestimated, ...assessment.notChecked];
+    stdout.write(
+      `\n${formatRisks({ ...assessment, notChecked }, [], { gapsIn: isBrief ? '--verbose' : undefined })}`,
+    );
+  }
   if (isBrief) stdout.write(`${assessment === undefined ? '\n' : ''}${formatSummaryEnd(seed)}`);
   return status;
 }

@@ -58,7 +58,7 @@ it('draws each outage against its limit, and the page of a run begins with them'
     expect((await readEnds('.least')).map((end, i) => end > limits[i]!)).toEqual([false, true, true]);
     await row.getByRole('link').click();
     await page.locator('article').waitFor();
-    expect(await textOf(page, 'header .outages dd')).toBe('10.1 s|30.9 s|69.3 s');
+    expect(await textOf(page, 'header .outages dd b')).toBe('10.1 s|30.9 s|69.3 s');
     expect(await textOf(page, 'header .cause')).toContain('timeout.ms');
     expect(await textOf(page, '.stairs')).toContain('probe back to normal');
   }));
@@ -116,7 +116,7 @@ it.each(['shop', 'expected-loss'])('a phone hides no figure of %s, and no loss',
 it('has the figures of the terminal', () =>
   open('core', {}, async (page) => {
     const terminal = formatImpact(readReference('core').results).replaceAll(/ +/g, ' ');
-    const rows = await page.locator('.overview tbody tr').all();
+    const rows = await page.locator('.overview tbody tr:has(.entry)').all();
     expect(rows).toHaveLength(10);
     for (const row of rows)
       expect(terminal).toContain(plain((await row.locator('td').allTextContents()).slice(1, -1).join(' ')));

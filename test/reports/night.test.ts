@@ -21,7 +21,7 @@ test('what got better follows the table, and precedes what was not checked', () 
   const night = changeRuns(greenNight, (run) => ({ ...run, objectives: { ...run.objectives!, notChecked } }));
   const compared = compareFolders(afterRed, night);
   const answer = answerNight(night, compared)!;
-  for (const text of [formatAnswer(answer), summaryMd(night, compared)])
+  for (const text of [formatAnswer(answer, '', [], true), summaryMd(night, compared)])
     expect(text.replaceAll(/\s+/g, ' ').replaceAll('\\', '')).toMatch(
       /zone-is-lost.*Better: broker-hangs.*of 69.3 s.*0 instead of 113.*\(not run\): 2 earlier.*Not checked/,
     );

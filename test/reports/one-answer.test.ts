@@ -62,7 +62,8 @@ function expectTableToAgree({ results }: Results): void {
     expectRecovery(read('Recovery'), view, experiment);
     expect(readRow(view, 'Node start') ?? '–', experiment).toContain(read('start'));
     const writes = view.summary.others.map(([, text]) => text).join('\n');
-    expect(writes, experiment).toContain(read('writes'));
+    // An overview says "≥" if a later, shorter outage had not ended. The page lists both.
+    expect(writes, experiment).toContain(read('writes').replace('≥ ', ''));
   }
 }
 

@@ -134,7 +134,7 @@ test.each(['transactional.id=billing', 'application.id=totals\nprocessing.guaran
 );
 
 test('only the roles of the team get advice, from recommend and after a run', async () => {
-  const { text } = await read(`recommend --max-outage 30s --topics topics.txt --client ${client}`);
+  const { text } = await read(`recommend --verbose --max-outage 30s --topics topics.txt --client ${client}`);
   expect(text).toMatch(/Producers \(java\) # Was 31000.* Consumers \(librdkafka\) .*Was 61000/);
   expect(text).not.toMatch(/Producers \(librdkafka|Consumers \(java|group\.min\.session/);
   expect(text).toContain(`--client ${client}`);

@@ -46,7 +46,7 @@ function storeRun(client: Partial<ServiceClient>, options: TraitOptions = {}): v
 describe('a service with the library of a client that has its own file', () => {
   const project = `${service}service-client: spring\nclient: java=billing.properties\nbroker-config: server.properties\n`;
 
-  test.each(['recommend', 'run broker-hangs --dry-run'])(
+  test.each(['recommend --verbose', 'run broker-hangs --dry-run'])(
     'has the values of that file in %s',
     async (line) => {
       const { text } = await read(`${line} --max-outage 15s`, project);
@@ -61,7 +61,7 @@ describe('a service with the library of a client that has its own file', () => {
     storeRun({ acks: -1, isIdempotent: true, produceTimeoutMs: 31_234 }, { client });
     const recommend = () =>
       read(
-        'recommend --max-outage 40s --since last',
+        'recommend --verbose --max-outage 40s --since last',
         `${service}broker-config: server.properties\nclient: ${client}`,
       );
     expect((await recommend()).text).toContain('Was 31234');

@@ -7,14 +7,14 @@ import type { ServiceResult } from './library.ts';
  * @throws Error if that is inconclusive, so that a test with `not` fails, too
  */
 export function describeGuarantee(result: ServiceResult): { pass: boolean; message(): string } {
-  const { violations, lostByKafka, answer, firstAffected, logFile } = result;
+  const { violations, lostByKafka, answer, logFile } = result;
   if (violations === null) throw new Error(`inconclusive: ${answer}`);
   const { evidence = [], advice = [] } = violations > 0 ? explainDamage(findDamage(result)) : {};
   const lines = [
     answer,
     ...(evidence.length > 0 ? [`Why: ${evidence.join('; ')}`] : []),
     ...advice.map((text) => `What to do: ${text}`),
-    ...nameFirstInputs(firstAffected).map(([label, text]) => `${label}: ${text}`),
+    ...nameFirstInputs(result).map(([label, text]) => `${label}: ${text}`),
     ...(logFile === undefined ? [] : [`Log: ${logFile}`]),
   ];
   return { pass: violations + lostByKafka === 0, message: () => lines.join('\n') };

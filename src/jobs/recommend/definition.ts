@@ -75,7 +75,7 @@ export const recommendCommand = {
       'how many false failovers (elections although no node died) you accept. The limit applies to the total from one run of each experiment that was passed to "sweep --against"',
       decimal,
     ),
-    verbose: yes('also show the gain and the cost of each setting, and all assumptions'),
+    verbose: yes('also show the gain and the cost of each setting'),
     out: text('<file>', 'also write the recommendation to this Markdown file'),
     svg: text('<file>', 'also write a chart of outage versus false failovers to this SVG file'),
   },

@@ -2,6 +2,7 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { code, type Text } from '../../base/document/blocks.ts';
 import type { Say } from '../../base/say.ts';
 import { listDistinctChanges } from '../../judge/diagnosis/changes.ts';
 import { toSettingChange } from '../../judge/diagnosis/remedy.ts';
@@ -25,7 +26,7 @@ export function patchTeamFiles(
   all: readonly Advice[],
   { flags, team, ...known }: TeamFiles,
   say: Say,
-): string[] {
+): Text[] {
   const changes = listDistinctChanges(
     all.flatMap(({ changes, situation: { owners } }) =>
       (owners.length > 0 ? owners : [undefined]).flatMap((owner) =>
@@ -43,7 +44,7 @@ export function patchTeamFiles(
     const needsZooKeeper = all.some((advice) => advice.changes.some(({ role }) => role === 'zookeeper'));
     const isComplete = !needsZooKeeper && changes.every((change) => isPatchedChange(change, patched));
     return [
-      ...(patched.length > 0 ? [`To change ${listPaths(patched)}: git apply ${path}`] : []),
+      ...(patched.length > 0 ? [[`To change ${listPaths(patched)}: `, code(`git apply ${path}`)]] : []),
       ...(patched.length > 0 && !isComplete
         ? ['The patch does not have all of these settings. Set the others by hand.']
         : []),

@@ -1,6 +1,8 @@
 /** `recommend` without a study: one set of timeouts for an objective, and the command that tests it. */
 
 import { stripVTControlCharacters } from 'node:util';
+import { group, paragraph, toInlines } from '../../base/document/blocks.ts';
+import { renderTerminal } from '../../base/document/terminal.ts';
 import { exitStatus, UsageError } from '../../base/errors.ts';
 import { programName } from '../../base/program-name.ts';
 import { maskCommand } from '../../base/secrets/mask-text.ts';
@@ -77,7 +79,12 @@ export function recommendTimeouts(flags: RequestOf<typeof recommendCommand>, ter
       [...new Set(answers)].join('\n'),
       ...ofStudies,
       ...formatAdvice(advice, { maxOutageMs: maxOutage, syntax, lacksReplicas, isBrief }),
-      [...(hasCosts ? [mentionCosts] : []), ...patch].map((each) => wrapParagraph(each)).join('\n'),
+      renderTerminal(
+        group(
+          hasCosts && mentionCosts,
+          patch.map((each) => paragraph(...toInlines(each))),
+        ),
+      ),
       ...(maxOutage === undefined ? [] : formatProofs(advice, maxOutage, terminal)),
       wrapParagraph(assumptions.join(' ')),
       !hasRisks &&

@@ -19,6 +19,7 @@ import type { ComparedMeasure } from '../../judge/analysis/compare/measures.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import { getValue } from '../../judge/numbers/measures.ts';
 import { listMetrics, type Metric } from '../../judge/numbers/metrics.ts';
+import { areStartsKnown } from '../../judge/numbers/recovery-time.ts';
 import { formatBriefVerdict, formatDifference, formatFindings, formatMedian } from './formats.ts';
 
 export const sideNames = ['Before', 'After'] as const;
@@ -68,8 +69,10 @@ function describeBuild(cells: readonly ComparedCell[]): string[] {
 
 /** A table for Kafka, one for each client, and one for the service. */
 export function showNumbers(compared: ComparedCell): Content {
+  const isRecoveryKnown = [...compared.cell.base, ...compared.cell.head].every(areStartsKnown);
   const rows = [
     ...compared.comparisons
+      .filter(({ measure }) => isRecoveryKnown || measure.measure !== 'recovery.afterStartMs')
       .filter(
         ({ measure, base, head }) =>
           measure.measure !== 'outcome' && (measure.party || base.median + head.median > 0),
@@ -92,7 +95,7 @@ export function showNumbers(compared: ComparedCell): Content {
     );
 }
 
-function nameOwner({ party, owner }: ComparedMeasure): string {
+export function nameOwner({ party, owner }: ComparedMeasure): string {
   if (party === 'service' || owner === 'service') return 'Your service';
   return owner === undefined ? 'Kafka' : `Client ${owner}`;
 }
@@ -117,7 +120,7 @@ function formatComparison(comparison: JudgedComparison): Text[] {
     format(head),
     showVerdict(
       verdict,
-      difference.value === 0 ? rating : `${formatDifference(comparison, false)}, ${rating}`,
+      difference.value === 0 ? 'no difference' : `${formatDifference(comparison, false)}, ${rating}`,
     ),
   ];
 }

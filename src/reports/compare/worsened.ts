@@ -94,10 +94,13 @@ export function listImprovements(compared: ComparedFolders): string[] {
   ];
 }
 
+export const describeRepair = ({ label, count }: { label: string; count: number }): string =>
+  `${label}: 0 instead of ${formatCount(count)}`;
+
 export function describeImprovements(compared: ComparedFolders, { cell }: ComparedCell): string[] {
   const { repaired, shorter, isPassingAgain, hadBrokenCheck } = findImprovements(compared, cell);
   const phrases = [
-    ...repaired.map(({ label, count }) => `${label}: 0 instead of ${formatCount(count)}`),
+    ...repaired.map(describeRepair),
     // One stall shows in several measures.
     ...shorter.slice(0, 1).map(describeOutage),
   ];

@@ -9,6 +9,7 @@ import {
   type ComparedFolders,
   listOverallWorse,
 } from '../../judge/analysis/compare/compare.ts';
+import { findImprovements } from '../../judge/analysis/compare/improvements.ts';
 import { getGateOutcome } from '../../judge/analysis/gate/gate.ts';
 import type { Run } from '../../judge/formats/run-json.ts';
 import type { Result, Results } from '../../judge/formats/suite-json.ts';
@@ -21,8 +22,14 @@ import {
   explainDiffering,
   formatMedian,
 } from '../compare/formats.ts';
-import { showDifferences, showNumbers, sideNames } from '../compare/page-tables.ts';
-import { describeImprovements, listExclusions, listWorsened, listWorsenedOf } from '../compare/worsened.ts';
+import { nameOwner, showDifferences, showNumbers, sideNames } from '../compare/page-tables.ts';
+import {
+  describeImprovements,
+  describeRepair,
+  listExclusions,
+  listWorsened,
+  listWorsenedOf,
+} from '../compare/worsened.ts';
 import { formatOutcomes } from '../tables.ts';
 import { type PageData, pageResult } from './page-data.ts';
 import { renderPage } from './report-html.ts';
@@ -84,14 +91,7 @@ function describeExperiment(
   compared: ComparedCell,
   position: number,
 ): ComparedExperiment {
-  const { cell, comparisons } = compared;
-  const improvements = describeImprovements(all, compared);
-  const byStatistics = comparisons
-    .filter(({ verdict }) => verdict === 'better')
-    .map(
-      ({ measure, base, head }) =>
-        `${measure.label} ${formatMedian(head, measure)} instead of ${formatMedian(base, measure)}`,
-    );
+  const { cell } = compared;
   return {
     name: cellName(cell),
     sides: [cell.base, cell.head].map((runs, i) => ({
@@ -100,11 +100,23 @@ function describeExperiment(
       position: position + i,
     })),
     worse: listWorsenedOf(compared),
-    // The medians are the figures of the table.
-    better: byStatistics.length > 0 ? byStatistics : improvements,
+    better: listBetter(all, compared),
     changes: toBlocks(showDifferences([compared])),
     numbers: toBlocks(showNumbers(compared)),
   };
+}
+
+/** One outage shows in several measures, so each owner has only its greatest gain, as its table has it. */
+function listBetter(all: ComparedFolders, compared: ComparedCell): string[] {
+  const better = compared.comparisons
+    .filter(({ verdict, measure }) => verdict === 'better' && measure.party && !measure.wholeOutage)
+    .toSorted((a, b) => a.difference.value - b.difference.value);
+  const outages = Array.from(Map.groupBy(better, ({ measure }) => nameOwner(measure)).values(), ([first]) => {
+    const { measure, base, head } = first!;
+    return `${measure.label} ${formatMedian(head, measure)} instead of ${formatMedian(base, measure)}`;
+  });
+  if (outages.length === 0) return describeImprovements(all, compared);
+  return [...findImprovements(all, compared.cell).repaired.map(describeRepair), ...outages];
 }
 
 function summarize(

@@ -50,8 +50,12 @@ function listExtents({ length }: readonly AnswerRow[]): Extent[] {
   return [
     everything,
     ...[length, ...counts].map((rows) => ({ ...everything, rows, changes: 4 })),
-    ...[3, 2, 1].map((most) => ({ rows: fewestRows, changes: most, evidence: most })),
-    { rows: 2, changes: 1, evidence: 1 },
+    { rows: fewestRows, changes: 3, evidence: 3 },
+    { rows: fewestRows, changes: 2, evidence: 2 },
+    { rows: 2, changes: 2, evidence: 2 },
+    // The causes name their experiments, and say more than the table.
+    { rows: 0, changes: 2, evidence: 2 },
+    { rows: 0, changes: 1, evidence: 1 },
   ];
 }
 
@@ -80,11 +84,13 @@ export function formatAnswer(
       onlyRun ? '' : `\n${formatBlocks(headline(outcome, answer.headline))}`,
       formatBlocks(
         showCauses(
-          causes.map((cause) => ({ ...cause, evidence: cause.evidence.slice(0, extent.evidence) })),
+          causes.map((cause) => shortenCause(cause, extent.evidence)),
           folder,
         ),
       ),
-      isTableNeeded(rows, onlyRun !== undefined) ? `${formatTable(answer, extent.rows)}\n\n` : '',
+      extent.rows > 0 && isTableNeeded(rows, onlyRun !== undefined)
+        ? `${formatTable(answer, extent.rows)}\n\n`
+        : '',
       formatBlocks(
         group(
           [...shortenChanges(changes, extent.changes), ...(isVerbose ? answer.notes : answer.briefNotes)].map(
@@ -97,6 +103,12 @@ export function formatAnswer(
   const texts = listExtents(rows).map(format);
   return texts.find((text) => text.split('\n').length - 1 <= countRoom(answer)) ?? texts.at(-1)!;
 }
+
+const shortenCause = (cause: WordedCause, most: number): WordedCause => ({
+  ...cause,
+  evidence: cause.evidence.slice(0, most),
+  inputs: cause.inputs.slice(0, most - 1),
+});
 
 /** The first line is the answer of the gate, and what got worse comes next. */
 function shortenChanges(changes: readonly string[], most: number): readonly string[] {

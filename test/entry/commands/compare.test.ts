@@ -6,6 +6,8 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { UsageError } from '../../../src/base/errors.ts';
 import { compare as command } from '../../../src/entry/commands/compare.ts';
 import type { Request } from '../../../src/entry/commands/definitions/index.ts';
+import { storeBaseline } from '../../../src/judge/analysis/gate/baseline-file.ts';
+import { emptyBaseline } from '../../../src/judge/analysis/gate/read-baseline.ts';
 import type { Results } from '../../../src/judge/formats/suite-json.ts';
 import { folder, fourSeconds, nineSeconds, repeats } from '../../judge/analysis/compare/literal-runs.ts';
 import { writeResults } from '../../judge/analysis/tradeoff/literal-sweep.ts';
@@ -149,7 +151,9 @@ describe('a night that failed, and the night after its fix', () => {
     const run = literalRun({ outcome, setup: { settings: { consumer }, topics } }, outageMs);
     const night = { ...literalResults([literalResult({ outcome, run })]), isGated: true };
     if (outcome === 'failed') run.safety.lost = 121;
-    return written(night, name);
+    const path = written(night, name);
+    storeBaseline(path, emptyBaseline);
+    return path;
   }
   const writeNights = () =>
     [writeNight('n1', 'failed', 41_000, '1'), writeNight('n2', 'passed', 16_000, '2')] as const;

@@ -76,7 +76,9 @@ test('a named experiment has its steps without --verbose', async () => {
 test('the summary has the risks, and what was not checked', async () => {
   const topics = files['topics.yaml'].replaceAll('Factor: 3', 'Factor: 2');
   const { text } = await dryRun(['run'], { 'topics.yaml': topics });
-  expect(text).toMatch(/too-few-replicas: .* Not checked: .*your internal topics/);
+  expect(text).toMatch(/too-few-replicas: .* Not checked: .*more \(see --verbose\)/);
+  expect(text.split('Not checked')).toHaveLength(2);
+  expect((await dryRun(['run', '--verbose'])).text).toContain('Not checked: your internal topics');
 });
 
 test('thousands of accepted topics and many gaps do not make it longer', async () => {

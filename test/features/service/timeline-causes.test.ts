@@ -51,7 +51,7 @@ describe('a service that loses what was written while it was down', () => {
     expect(describeGuarantee(result).message().split('\n').slice(1)).toEqual([
       'Why: the group had committed offset 101 when an instance ended, but the output resumed at offset 200 of in-0',
       expect.stringMatching(/^What to do: .* must not seek/),
-      'First lost: in-0, offset 101',
+      expect.stringMatching(/^First lost: in-0, offset 101; .*; and \d+ more$/),
       'Log: service.log',
     ]);
   });

@@ -6,7 +6,7 @@ import { enterProject } from '../../session/project/in-project.ts';
 
 async function recommend(options: string, files: Record<string, string> = {}) {
   enterProject(files);
-  const result = await execute(['recommend', ...options.split(' ')]);
+  const result = await execute(['recommend', ...options.split(' '), '--verbose']);
   const lines = result.stdout.match(/(?<=^ {2})[a-z.]+=\w+$/gm) ?? ([] as string[]);
   return { ...result, lines, prose: result.stdout.replaceAll(/\s+/g, ' ') };
 }

@@ -15,7 +15,7 @@ function save(name: string, text: string) {
 }
 
 async function recommendPlainly(options: string) {
-  const result = await execute(['recommend', ...options.split(' ')]);
+  const result = await execute(['recommend', ...options.split(' '), '--verbose']);
   return { ...result, prose: result.stdout.replaceAll(/\s+/g, ' ') };
 }
 

@@ -184,7 +184,7 @@ describe('a topic with one replica is one cause', () => {
   test('although it also stops the service', () => {
     const night = { ...readNightWithFragileTopic(), assessment: undefined };
     expect(listTitlesAbout('ledger-entries', night)).toHaveLength(1);
-    expect(formatAnswer(answerNight(night)!)).toMatch(/waiting\s+for\s+ledger-entries/);
+    expect(formatAnswer(answerNight(night)!, '', [], true)).toMatch(/waiting\s+for\s+ledger-entries/);
   });
 
   test('although a risk names it, too', () => {

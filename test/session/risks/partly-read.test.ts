@@ -142,7 +142,7 @@ test("the clients' address shows that the cluster is not Apache Kafka", async ()
     clients: 'bootstrap.servers=shop.servicebus.windows.net:9093',
   });
   const { stdout } = await execute(['init', '--topics', 'topics', '--client-config', 'clients']);
-  expect(stdout).toMatch(/Not checked: the replication.*\s+because it is Azure Event Hubs/);
+  expect(stdout).toMatch(/The risks of Azure Event Hubs were not checked.*Not checked: the replication/s);
 });
 
 test.each([

@@ -61,7 +61,9 @@ function experimentTable(data: ComparisonData): Child {
       list(listFindings(each), { class: 'facts' }),
     ]);
   const heads = ['Experiment', ...data.sides.map(({ name }) => name), 'Difference'];
-  return rows.length > 0 && section('Experiments', table({ title: 'experiments', heads, rows }, 'changed'));
+  return (
+    rows.length > 0 && section('Experiments', table({ title: 'experiments', heads, rows }, 'experiments'))
+  );
 }
 
 function showExperiment(
