@@ -22,7 +22,7 @@ export function omitRepeatedRows(
     ...advice.map(toPlainText),
     ...inputs,
   ]);
-  // The diagnosis also knows the risks of the cluster, so it can have a cause that the run alone does not show.
+  // The diagnosis also knows the risks of the cluster, so it can find a cause that the run does not show.
   return rows
     .filter(({ id }) => id !== 'service-unknown-cause' || causes.length === 0)
     .filter(({ id, texts }) => !(explainingRows.includes(id) && texts.every((text) => isSaid(text, said))))
