@@ -37,6 +37,7 @@ import {
   describeErrorsSinceBase,
   describeRateChange,
   explainDiffering,
+  formatChangedValue,
   formatMedian,
   formatMedianDifference,
 } from './formats.ts';
@@ -93,10 +94,13 @@ export function listImprovements(compared: ComparedFolders): string[] {
   ];
 }
 
-function describeImprovements(compared: ComparedFolders, { cell }: ComparedCell): string[] {
+export const describeRepair = ({ label, count }: { label: string; count: number }): string =>
+  `${label}: 0 instead of ${formatCount(count)}`;
+
+export function describeImprovements(compared: ComparedFolders, { cell }: ComparedCell): string[] {
   const { repaired, shorter, isPassingAgain, hadBrokenCheck } = findImprovements(compared, cell);
   const phrases = [
-    ...repaired.map(({ label, count }) => `${label}: 0 instead of ${formatCount(count)}`),
+    ...repaired.map(describeRepair),
     // One stall shows in several measures.
     ...shorter.slice(0, 1).map(describeOutage),
   ];
@@ -297,7 +301,7 @@ function describeErratic(cells: readonly ComparedCell[]): string[] {
 /** Those that most of these cells have come first, because they are the likeliest cause. */
 function describeDifferences(cells: readonly ComparedCell[]): string[] {
   const byText = Map.groupBy(
-    cells.flatMap(({ differences }) => differences),
+    cells.flatMap(({ differences }) => differences.map(formatChangedValue)),
     (text) => text,
   );
   const common = [...byText]
