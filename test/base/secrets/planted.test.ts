@@ -257,7 +257,8 @@ test.each<[string, string[], string]>([
     strimzi('KafkaTopic', { partitions: 1, replicas: 3, config: { 'vendor.unlock': plant('StrimziTopic') } }),
   ],
 ])('a dry run hides the values of %s', async (name, args, content) => {
-  await execute([...args, write(name, content), '--dry-run']);
+  // No release of Strimzi runs both versions.
+  await execute([...args, write(name, content), '--dry-run'], name === 'kafka.yaml' ? 1 : 0);
   expect(await findAllLeaks()).toEqual([]);
   expect(terminal).toContain('=***');
 });

@@ -21,6 +21,7 @@ vi.mock('../../../src/drivers/docker/environment.ts', () => ({
 vi.mock('../../../src/reports/write-reports.ts');
 vi.mock('../../../src/session/display.ts', () => ({
   aboveLiveLines: (say: unknown) => say,
+  showAboveRuns: () => ({ [Symbol.dispose]() {} }),
   display: () => ({ say() {}, progress() {}, end() {} }),
 }));
 

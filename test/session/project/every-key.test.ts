@@ -130,7 +130,8 @@ const argumentsOf: Record<string, (key: string) => string> = {
   upgrade: (key) => `--to 4.4.0 ${key === 'kafka' ? '' : '--from 3.9.2'}`,
   watch: () => '127.0.0.1:1',
   recommend: (key) =>
-    ({ 'max-outage': '', accept: '--max-outage 15s --topics weak.yaml' })[key] ?? '--max-outage 15s',
+    ({ 'max-outage': '', accept: '--max-outage 15s --topics weak.yaml' })[key] ??
+    '--max-outage 15s --verbose',
 };
 const chooseExperiment = (key: string) =>
   key.startsWith('mirror') ? 'region-lost' : key === 'max-planned-outage' ? 'brokers-restart' : 'kill-leader';
@@ -223,6 +224,8 @@ test.each(entrances)(
       expect(value, `add a sample for ${key}`).toBeDefined();
       const { unused, effect } = await observe(key, { ...needs, [key]: value });
       if (unused.includes(key) || (whileRunning.includes(key) && options.has(key))) continue;
+      // The library prints no known defects, but stores them with the results.
+      if (name === 'runExperiments' && key === 'uses') continue;
       if (effect === (await observeWithout(key, needs))) silent.push(key);
     }
     expect(silent).toEqual([]);

@@ -187,7 +187,7 @@ test('a red night is left out of the baseline, and its fix is an improvement onl
   expect(findImprovements(next.compared, next.cell!.cell).shorter).toEqual([]);
 });
 
-test('the gate and "compare" name what was left out, and what got better (wording)', async () => {
+test('the gate names what was left out, and like "compare" what got better (wording)', async () => {
   const { expectations } = failing('a');
   const slow = outage(102, { outcome: 'failed', expectations });
   const first = await night([slow, slow]);
@@ -201,8 +201,7 @@ test('the gate and "compare" name what was left out, and what got better (wordin
   expect((await night([17])).text).toBe('Nothing got worse in 1 experiment.');
 
   await compare({ base: first.out, head: fixed.out }, terminalOf());
-  for (const line of [better, leftOut])
-    expect(process.stdout.write).toHaveBeenLastCalledWith(expect.stringContaining(line));
+  expect(process.stdout.write).toHaveBeenLastCalledWith(expect.stringContaining(better));
 });
 
 test('a better setting becomes the new standard', async () => {
