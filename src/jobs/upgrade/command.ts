@@ -146,10 +146,12 @@ export const upgrade: CommandOf<typeof upgradeCommand> = async (
     );
     const objections = listKnownObjections(request, preflight, experiment, previewed.settings);
     const isNoGo = objections.length > 0;
-    process.stdout.write(
-      isNoGo ? `${wrapParagraph(`No-go, because ${objections.join('; ')}. Nothing was started.`)}\n` : steps,
-    );
-    writeDraft({ ...request, configuration: { ...preview.configuration, preflight } }, isNoGo, say);
+    const verdict = isNoGo
+      ? `No-go, because ${objections.join('; ')}. Nothing was started.`
+      : 'Your files give no reason for a No-go. Only the rehearsal can give a Go.';
+    process.stdout.write(`${isNoGo ? '' : steps}${wrapParagraph(verdict)}\n`);
+    const draft = { ...request, configuration: { ...preview.configuration, preflight } };
+    writeDraft(draft, { isNoGo, out: flags.out }, say);
     return isNoGo ? exitStatus.failed : exitStatus.passed;
   }
   const invocation = {

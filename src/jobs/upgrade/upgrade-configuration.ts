@@ -37,8 +37,8 @@ import type { Acceptance } from '../../session/project/project.ts';
 import type { ChangedRisks } from './change/compare-risks.ts';
 import { findEdit, fitEdit, listUnrehearsed } from './change/edit-of-change.ts';
 import type { ConfigurationChange } from './change/read-change.ts';
-import { applyEdit, type Edit } from './model/edit.ts';
 import type { DefectInspection } from './defects/check-defects.ts';
+import { applyEdit, type Edit } from './model/edit.ts';
 import type { ConfigurationSummary, Preflight, UpgradeRequest } from './model/upgrade-json.ts';
 import { describeOwnBehaviour } from './own-behaviour.ts';
 import type { Release, Releases } from './preflight/ask-kafka.ts';
@@ -179,7 +179,7 @@ export async function checkConfiguration(
   // Throws if the files cannot be those of a cluster with the old version.
   fitSetup(original, releases?.before, { ...cluster });
 
-  const upgrade = describeUpgrade(request, cluster);
+  const upgrade = { ...describeUpgrade(request, cluster), stopover: user.ofDefects?.stopover };
   const after = change === undefined ? original : { ...original, brokerConfig: change.file };
   const inspection = await inspectSetup(original, upgrade, releases, after);
   const { made, notChecked, ...found } = settleFindings(user, after, request, inspection);
@@ -206,7 +206,7 @@ export async function checkConfiguration(
     ...traits.notChecked,
     ...(releases ? listUnchecked(files, releases, leftOut) : []),
     ...listReplacedBySet(original, cluster?.settings),
-    ...listUnknownState(original, request),
+    ...listUnknownState(original, { ...request, stopover: upgrade.stopover }),
   ];
 
   const hasPreflight =

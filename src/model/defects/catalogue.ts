@@ -8,6 +8,8 @@ import type { About, Defect } from './defect.ts';
 
 export interface Catalogue extends About {
   defects: readonly Defect[];
+  /** The releases that a team's brokers can run, oldest first. The default is all `releases`. */
+  offered?: readonly string[];
 }
 
 export const catalogueFolder: string = join(packageFolder, 'defects');

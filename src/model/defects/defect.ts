@@ -110,6 +110,8 @@ export const defectSchema = z
     workaround: z
       .strictObject({
         advice: sentence,
+        /** It needs the files, the JVM or the restarts of the nodes, or ZooKeeper. A provider keeps those. */
+        needsNodeAccess: z.literal(true).optional(),
         /** Only if these values are the whole workaround, and suit every setup. */
         settings: z.partialRecord(z.enum(settingRoles), z.record(z.string(), z.string())).optional(),
       })

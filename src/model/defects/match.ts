@@ -141,7 +141,7 @@ function listVersions(defect: Defect, setup: DefectSetup): string[] {
 }
 
 function matchDefect(
-  { releases }: Catalogue,
+  { releases, offered = releases }: Catalogue,
   defect: Defect,
   versions: readonly string[],
   facts: SetupFacts,
@@ -159,7 +159,15 @@ function matchDefect(
     !isAffected(defect, release) &&
     !(needsZooKeeper && explainUnsupported('zk', release) !== undefined);
   const unknown = conditions.filter((_, index) => answers[index] === undefined);
-  return { defect, version, unknown, fixedIn: releases.find(isFixed) };
+  return { defect, version, unknown, fixedIn: (isOfCluster(defect) ? offered : releases).find(isFixed) };
+}
+
+/** @returns the unreleased version with the fix: a patch of the same line, or else the first of all */
+export function findPlannedFix({ releases }: Catalogue, { defect, version }: Match): string | undefined {
+  const later = defect.fixed.filter((each) => compareVersions(each, version) > 0).sort(compareVersions);
+  const ofLine = later.filter((each) => getRelease(each) === getRelease(version));
+  const fixes = ofLine.length > 0 ? ofLine : later;
+  return fixes.some((each) => releases.includes(each)) ? undefined : fixes[0];
 }
 
 /** Each criterion decides only if those before it are equal. */

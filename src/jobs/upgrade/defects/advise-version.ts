@@ -4,11 +4,10 @@ import { bold, type Content, command, group, paragraph, table } from '../../../b
 import { renderTerminal } from '../../../base/document/terminal.ts';
 import { exitStatus, UsageError } from '../../../base/errors.ts';
 import { programName } from '../../../base/program-name.ts';
-import { joinWithAnd, joinWithOr, shortenList } from '../../../base/text/words.ts';
+import { joinWithAnd, joinWithOr } from '../../../base/text/words.ts';
 import { readSetup } from '../../../kafka/setup/read-setup.ts';
-import { findManager } from '../../../kafka/setup/real-state.ts';
 import { explainUnsupported, modeNames } from '../../../model/cluster/mode.ts';
-import { type DefectSetup, isCertain, type Match } from '../../../model/defects/match.ts';
+import { type DefectSetup, findPlannedFix, isCertain, type Match } from '../../../model/defects/match.ts';
 import { listOpenTraits } from '../../../model/defects/open-traits.ts';
 import { traitNames } from '../../../model/defects/traits.ts';
 import { readDefectSetup } from '../../../session/defects/read-defect-setup.ts';
@@ -16,25 +15,25 @@ import type { Terminal } from '../../../session/options/command.ts';
 import { formatRepeatCommand } from '../../../session/repeat-command.ts';
 import { readTeamCluster } from '../../../session/team-cluster.ts';
 import type { UpgradeFlags } from '../definition.ts';
-import { describeStage, listStages } from '../model/stages.ts';
-import { askAboutTraits } from '../pages/known-defects.ts';
+import { describeStage, listStagesWith } from '../model/stages.ts';
+import { askAboutTraits, listIds, nameSerious, referToProvider } from '../pages/known-defects.ts';
 import { readPresentCluster } from '../read-upgrade.ts';
 import { describeRemedy, listGaps, selectDefects } from './check-defects.ts';
 import {
   type Candidate,
-  chooseCandidate,
+  type Choice,
+  chooseVersion,
   findDecidingCriterion,
+  listAdded,
   listBlocking,
-  listCandidates,
+  listPossible,
   listSerious,
 } from './choose-version.ts';
-import type { TeamCatalogue } from './weigh-defects.ts';
+import { isLeftToProvider, type TeamCatalogue } from './weigh-defects.ts';
 
-interface Advice {
+interface Advice extends Choice {
   catalogue: TeamCatalogue;
   setup: DefectSetup;
-  candidates: Candidate[];
-  winner: Candidate;
 }
 
 /** @returns the exit status */
@@ -50,32 +49,26 @@ export function adviseVersion(
   if (problem !== undefined) throw new UsageError(problem);
   const catalogue = selectDefects(sources);
   const setup = readDefectSetup(sources, cluster);
-  const candidates = listCandidates(catalogue, setup);
-  const winner = chooseCandidate(candidates);
-  if (winner === undefined) {
+  const choice = chooseVersion(catalogue, setup);
+  if (choice === undefined) {
     const answer = `The catalogue of ${catalogue.date} knows no release that is newer than Kafka ${setup.version}. To rehearse an upgrade to one, add --to.`;
     process.stdout.write(`${renderTerminal(answer)}\n`);
     return exitStatus.passed;
   }
-  const advice = { catalogue, setup, candidates, winner };
-  const { route } = winner;
-  const manager = findManager(files);
-  const stages = listStages(route).map(describeStage);
+  const advice = { catalogue, setup, ...choice };
+  const { route } = choice.winner;
+  const { provider, date } = catalogue;
   const replace = { '--to': [route.to], '--then': [] };
   const next = typed ? formatRepeatCommand(typed, { replace }) : `upgrade --to ${route.to}`;
   const gaps = listGaps(catalogue, { route, before: setup, after: setup }).map(({ subject }) => subject);
   const text = renderTerminal(
-    group(
-      paragraph(bold(`Upgrade to Kafka ${route.to}.`), ` ${explainChoice(advice)}`),
-      stages.length > 1 && `First ${stages.join(', then ')}.`,
-      describeWinner(winner),
-    ),
+    choice.stays ? adviseStaying(advice) : adviseUpgrade(advice),
     compareCandidates(advice),
     group(
       describeQuestions(advice),
       gaps.length > 0 && `Not checked: ${gaps.join('; ')}.`,
-      manager !== undefined && manager !== 'Strimzi' && `Check which versions ${manager} offers.`,
-      `The defects are model-labelled, as of ${catalogue.date}. To see what must change first:`,
+      provider !== undefined && `Check which versions ${provider} offers.`,
+      `The defects are model-labelled, as of ${date}. ${choice.stays ? 'To upgrade anyway,' : 'To'} see what must change first:`,
       command([`  ${programName} ${next} --dry-run`]),
     ),
   );
@@ -83,16 +76,44 @@ export function adviseVersion(
   return exitStatus.passed;
 }
 
-const listIds = (matches: readonly Match[]): string =>
-  shortenList(matches.map(({ defect }) => defect.id).join(', '), 2);
+const getIds = (matches: readonly Match[]): string[] => matches.map(({ defect }) => defect.id);
+
+function adviseStaying({ catalogue, setup, winner }: Advice): Content {
+  const added = listAdded(winner);
+  const certain = added.filter(isCertain);
+  const [verb, named] = certain.length > 0 ? ['adds', certain] : ['may add', added];
+  return group(
+    paragraph(
+      bold(`Stay on Kafka ${setup.version}.`),
+      ` The best upgrade, to ${winner.route.to}, ${verb} ${nameSerious(getIds(named))}.`,
+    ),
+    describePlannedFixes(catalogue, named),
+  );
+}
+
+function adviseUpgrade(advice: Advice): Content {
+  const { catalogue, winner } = advice;
+  const { route, stopover } = winner;
+  const stages = listStagesWith(route, stopover).map(describeStage);
+  const whyStop = stopover ? ` On ${stopover}, convert your Strimzi resources to the v1 API.` : '';
+  return group(
+    paragraph(bold(`Upgrade to Kafka ${route.to}.`), ` ${explainChoice(advice)}`),
+    stages.length > 1 && `First ${stages.join(', then ')}.${whyStop}`,
+    describeWinner(advice),
+    describePlannedFixes(catalogue, listSerious(winner)),
+  );
+}
 
 /** Says what is wrong with each newer candidate. */
 function explainChoice({ candidates, winner }: Advice): string {
-  const own = listSerious(winner).map(({ defect }) => defect);
   const explain = (other: Candidate): string => {
-    if (findDecidingCriterion(winner, other) === 'unpatched') return 'had no bug-fix release yet';
-    const further = listSerious(other).filter(({ defect }) => !own.includes(defect));
-    return `the serious ${further.length > 1 ? 'defects' : 'defect'} ${listIds(further.length > 0 ? further : listBlocking(other))}`;
+    const criterion = findDecidingCriterion(winner, other);
+    if (criterion === 'unpatched') return 'had no bug-fix release yet';
+    if (criterion === 'blocking') return nameSerious(getIds(listBlocking(other)));
+    const list = { serious: listSerious, added: listAdded, possible: listPossible }[criterion!];
+    const own = getIds(list(winner));
+    const further = list(other).filter(({ defect }) => !own.includes(defect.id));
+    return nameSerious(getIds(further)) + (further.some(isCertain) ? '' : ', which may apply to you');
   };
   const newer = candidates.slice(candidates.indexOf(winner) + 1);
   const reasons = Array.from(Map.groupBy(newer, explain), ([reason, same]) => {
@@ -103,24 +124,33 @@ function explainChoice({ candidates, winner }: Advice): string {
   return (best || 'It is the only candidate.') + reasons.join('');
 }
 
-function describeWinner(winner: Candidate): Content {
+function describeWinner({ catalogue, winner }: Advice): Content {
   const blocking = listBlocking(winner);
   const others = listSerious(winner).filter((each) => !blocking.includes(each));
-  const [avoidable, lasting] = [true, false].map((wanted) =>
-    others.filter(({ consequence }) => (consequence === 'workaround') === wanted),
-  );
-  const added = others.filter(({ isNew, defect }) => isNew && defect.during === 'operation');
+  const avoidable = getIds(others.filter(({ consequence }) => consequence === 'workaround'));
+  const ofProvider = getIds(others.filter((each) => isLeftToProvider(catalogue, each)));
+  const lasting = getIds(others.filter(({ defect }) => defect.workaround === undefined));
+  const added = getIds(listAdded(winner).filter(isCertain));
   const sentences = [
     ...Array.from(
       Map.groupBy(blocking, describeRemedy),
-      ([remedy, same]) => `Because of ${listIds(same)}, ${remedy}.`,
+      ([remedy, same]) => `Because of ${listIds(getIds(same))}, ${remedy}.`,
     ),
-    avoidable!.length > 0 && `You will need a workaround for ${listIds(avoidable!)}.`,
-    lasting!.length > 0 && `There is no workaround for ${listIds(lasting!)}.`,
-    added.length > 0 &&
-      `Your present version does not have ${listIds(added)}, so consider waiting for a fix.`,
+    avoidable.length > 0 && `You will need a workaround for ${listIds(avoidable)}.`,
+    lasting.length > 0 && `There is no workaround for ${listIds(lasting)}.`,
+    added.length > 0 && `Your present version does not have ${listIds(added)}.`,
+    catalogue.provider !== undefined && referToProvider(catalogue.provider, winner.route, ofProvider),
   ];
   return sentences.filter(Boolean).join(' ');
+}
+
+function describePlannedFixes(catalogue: TeamCatalogue, matches: readonly Match[]): Content {
+  const byRelease = Map.groupBy(matches, (match) => findPlannedFix(catalogue, match));
+  byRelease.delete(undefined);
+  return Array.from(
+    byRelease,
+    ([release, same]) => `Kafka ${release} will fix ${listIds(getIds(same))}, but is not released yet.`,
+  ).join(' ');
 }
 
 function compareCandidates({ candidates, setup }: Advice): Content {
@@ -136,9 +166,7 @@ function compareCandidates({ candidates, setup }: Advice): Content {
     rows: [
       count('serious defects', listSerious),
       count('of these, No-go', listBlocking),
-      count('serious, but may not apply', ({ exposed }) =>
-        exposed.filter((e) => e.consequence === 'unknown'),
-      ),
+      count('serious, but may not apply', listPossible),
       count('lesser defects', ({ exposed }) =>
         exposed.filter((e) => e.consequence === 'lesser' && isCertain(e)),
       ),
@@ -147,20 +175,20 @@ function compareCandidates({ candidates, setup }: Advice): Content {
   });
 }
 
-/** An unknown trait decides nothing, so the advice says which answers would change it. */
-function describeQuestions({ catalogue, setup, candidates, winner }: Advice): Content {
-  const traits = listOpenTraits(
-    candidates.flatMap(({ exposed }) => exposed),
-    setup,
-  );
-  const byWinner = Map.groupBy(traits, (trait) => {
-    const answered = { ...setup, traits: { ...setup.traits, [trait]: true } };
-    return chooseCandidate(listCandidates(catalogue, answered))!.route.to;
+/** Says which answers would change the advice. */
+function describeQuestions({ catalogue, setup, ...choice }: Advice): Content {
+  const traits = listOpenTraits(choice.candidates.flatMap(listPossible), setup);
+  const conclude = ({ stays, winner }: Choice): string =>
+    stays ? `stay on ${setup.version}` : `take ${winner.route.to}`;
+  const others = [true, false].flatMap((answer) => {
+    const byAdvice = Map.groupBy(traits, (trait) =>
+      conclude(chooseVersion(catalogue, { ...setup, traits: { ...setup.traits, [trait]: answer } })!),
+    );
+    byAdvice.delete(conclude(choice));
+    return Array.from(byAdvice, ([advice, same]) => {
+      const uses = same.map((trait) => `${answer ? '' : 'do not use '}${traitNames[trait]}`);
+      return `If you ${answer ? 'use ' : ''}${joinWithOr(uses)}, ${advice}.`;
+    });
   });
-  byWinner.delete(winner.route.to);
-  const others = Array.from(
-    byWinner,
-    ([version, same]) => `If you use ${joinWithOr(same.map((trait) => traitNames[trait]))}, take ${version}.`,
-  );
   return [others.join(' '), traits.length > 0 && paragraph(...askAboutTraits(traits))];
 }

@@ -1,35 +1,48 @@
 /** Looks a change up in the catalogue of Kafka's defects, before any cluster boots. */
 
 import type { Gap } from '../../../base/gap.ts';
-import { joinWithAnd, pluralize } from '../../../base/text/words.ts';
+import { joinWithAnd } from '../../../base/text/words.ts';
 import { findManager } from '../../../kafka/setup/real-state.ts';
 import { strimziReleases } from '../../../kafka/setup/strimzi/releases.ts';
 import { compareVersions, completeVersion, getRelease } from '../../../model/cluster/mode.ts';
 import { type Catalogue, readCatalogue } from '../../../model/defects/catalogue.ts';
 import { describeCondition } from '../../../model/defects/conditions.ts';
-import { isOfCluster, isSerious } from '../../../model/defects/match.ts';
+import { findPlannedFix, isOfCluster, isSerious } from '../../../model/defects/match.ts';
 import { listOpenTraits } from '../../../model/defects/open-traits.ts';
 import { type DefectSources, readDefectSetup } from '../../../session/defects/read-defect-setup.ts';
 import type { ConfigurationChange } from '../change/read-change.ts';
 import type { Properties } from '../model/edit.ts';
 import type { Route } from '../model/stages.ts';
 import type { KnownDefect, KnownDefects } from '../model/upgrade-json.ts';
+import { nameSerious } from '../pages/known-defects.ts';
 import type { Inspection, SetupProblem } from '../preflight/finding.ts';
-import { type Change, type TeamCatalogue, type WeighedDefect, weighDefects } from './weigh-defects.ts';
+import { listStopovers } from '../preflight/operator-version.ts';
+import {
+  type Change,
+  isLeftToProvider,
+  type TeamCatalogue,
+  type WeighedDefect,
+  weighDefects,
+} from './weigh-defects.ts';
 
 export interface DefectInspection extends Inspection {
   defects: KnownDefects;
+  /** The version on which the team's operator has to stop on the way. */
+  stopover: string | undefined;
 }
 
 /** @returns the same setup if only the version changes */
-export const applyChange = (sources: DefectSources, change: ConfigurationChange | undefined): DefectSources =>
+export const applyChange = (
+  sources: DefectSources,
+  change: ConfigurationChange | undefined,
+): DefectSources =>
   change === undefined ? sources : { ...sources, files: { ...change.before, brokerConfig: change.file } };
 
 /** @param before the team's setup now, and `after` the one that it will have at the end of the route */
 export function checkDefects(route: Route, before: DefectSources, after: DefectSources): DefectInspection {
   const catalogue = selectDefects(before);
   const change = readChange(route, before, after);
-  const { exposed, cured } = weighDefects(catalogue, change);
+  const { exposed, cured, stopover } = weighDefects(catalogue, change);
   const acceptance = before.project?.accept.upgrade;
   const findReason = ({ defect }: WeighedDefect): string | undefined =>
     acceptance?.findings?.includes(defect.id) ? acceptance.why : undefined;
@@ -39,12 +52,13 @@ export function checkDefects(route: Route, before: DefectSources, after: DefectS
   return {
     findings: [
       ...Array.from(Map.groupBy(blocking, describeRemedy), ([remedy, same]) => describeNoGo(same, remedy)),
-      ...(blocking.length === 0 ? suggestPatches(route) : []),
+      ...(blocking.length === 0 ? suggestPatches(catalogue, route) : []),
     ],
     notChecked,
+    stopover,
     defects: {
       date: catalogue.date,
-      exposed: exposed.map((each) => describeDefect(each, findReason(each))),
+      exposed: exposed.map((each) => describeDefect(catalogue, each, findReason(each))),
       cured: cured.map(({ defect, unknown }) => ({
         id: defect.id,
         effect: defect.effect,
@@ -52,6 +66,7 @@ export function checkDefects(route: Route, before: DefectSources, after: DefectS
         ...(unknown.length > 0 && { onlyWith: joinWithAnd(unknown.map(describeCondition)) }),
       })),
       hasGaps: notChecked.length > 0,
+      unchecked: notChecked.map(({ subject }) => subject),
       questions: listOpenTraits(open, change.after),
     },
   };
@@ -78,6 +93,8 @@ export function selectDefects({ files }: DefectSources): TeamCatalogue {
     ...catalogue,
     defects: catalogue.defects.filter(({ id }) => !covered.includes(id)),
     offered: catalogue.releases.filter((each) => manager !== 'Strimzi' || ofStrimzi.includes(each)),
+    listStopovers: (route) => listStopovers(files, route),
+    provider: manager === 'Strimzi' ? undefined : manager,
   };
 }
 
@@ -93,20 +110,21 @@ export function describeRemedy({ remedy }: WeighedDefect): string {
 
 function describeNoGo(defects: readonly WeighedDefect[], remedy: string): SetupProblem {
   const versions = joinWithAnd([...new Set(defects.map(({ version }) => version))]);
+  const names = defects.map(({ defect }) => defect.id);
   return {
-    names: defects.map(({ defect }) => defect.id),
+    names,
     severity: 'required',
-    problem: `your setup is exposed to ${pluralize(defects.length, 'serious defect')} of Kafka ${versions}`,
+    problem: `your setup is exposed to ${nameSerious(names)} of Kafka ${versions}`,
     remedy,
     fixedVersion: defects[0]!.remedy!.version,
   };
 }
 
 /** A rolling upgrade leaves the old version, but a migration runs on it. */
-function suggestPatches({ from, via = from, to, mode }: Route): SetupProblem[] {
+function suggestPatches({ offered }: TeamCatalogue, { from, via = from, to, mode }: Route): SetupProblem[] {
   const migratesOn = mode === 'zk-to-kraft' ? via : undefined;
   return [...new Set([migratesOn ?? to, to])].flatMap((version): SetupProblem | [] => {
-    const newest = completeVersion(getRelease(version));
+    const newest = offered.findLast((each) => getRelease(each) === getRelease(version)) ?? version;
     if (compareVersions(newest, version) <= 0) return [];
     const problem = `Kafka ${version} lacks the bug fixes of the newer patch ${newest}`;
     const remedy = `upgrade to ${newest} ${version === migratesOn ? 'before the migration' : 'instead'}`;
@@ -114,9 +132,17 @@ function suggestPatches({ from, via = from, to, mode }: Route): SetupProblem[] {
   });
 }
 
-function describeDefect(weighed: WeighedDefect, acceptedBecause: string | undefined): KnownDefect {
+function describeDefect(
+  catalogue: TeamCatalogue,
+  weighed: WeighedDefect,
+  acceptedBecause: string | undefined,
+): KnownDefect {
   const { defect, version, unknown, fixedIn, isNew, consequence } = weighed;
-  const { id, effect, harm, likelihood, workaround } = defect;
+  const { id, effect, harm, likelihood } = defect;
+  const isOfProvider = isLeftToProvider(catalogue, weighed);
+  const workaround = isOfProvider ? undefined : defect.workaround;
+  // Kafka also has fixes for old lines that will never get another release.
+  const plannedFix = fixedIn === undefined ? findPlannedFix(catalogue, weighed) : undefined;
   const owner = defect.component === 'mirrormaker' ? 'MirrorMaker' : 'Java client';
   return {
     id,
@@ -127,6 +153,8 @@ function describeDefect(weighed: WeighedDefect, acceptedBecause: string | undefi
     foundIn: `${isOfCluster(defect) ? 'Kafka' : owner} ${version}`,
     consequence: acceptedBecause !== undefined && isSerious(defect) ? 'none' : consequence,
     ...(fixedIn && { fixedIn }),
+    ...(plannedFix && { plannedFix }),
+    ...(isOfProvider && { isLeftToProvider: true }),
     ...(workaround && { workaround: workaround.advice + describeSettings(workaround.settings) }),
     ...(unknown.length > 0 && { onlyWith: joinWithAnd(unknown.map(describeCondition)) }),
     ...(acceptedBecause && { acceptedBecause }),

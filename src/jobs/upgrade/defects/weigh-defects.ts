@@ -14,12 +14,15 @@ import {
 } from '../../../model/defects/match.ts';
 import { isAffected } from '../../../model/defects/releases.ts';
 import { migrateSetup, upgradeSetup } from '../../../model/defects/upgrade-setup.ts';
-import { listStages, type Route, type Stage } from '../model/stages.ts';
+import { listStagesWith, type Route, type Stage } from '../model/stages.ts';
 import { type Consequence, consequences } from '../model/upgrade-json.ts';
 
 export interface TeamCatalogue extends Catalogue {
-  /** The releases that the team's brokers can run, oldest first. */
   offered: readonly string[];
+  /** The versions, oldest first, on one of which the team's operator has to stop on this route. */
+  listStopovers: (route: Route) => string[];
+  /** Who operates the nodes, if the team does not. */
+  provider: string | undefined;
 }
 
 /** Both setups have the present version and mode. The route says what becomes of those. */
@@ -34,6 +37,12 @@ interface Exposure extends Match {
   isNew: boolean;
 }
 
+interface Trace {
+  exposures: Exposure[];
+  cured: Match[];
+  stopover: string | undefined;
+}
+
 export interface WeighedDefect extends Exposure {
   consequence: Consequence;
   /** For a No-go: the release to take, and which version of the change it replaces. */
@@ -44,27 +53,44 @@ export interface WeighedDefect extends Exposure {
 export function weighDefects(
   catalogue: TeamCatalogue,
   change: Change,
-): { exposed: WeighedDefect[]; cured: Match[] } {
-  const { exposures, cured } = traceDefects(catalogue, change);
+): { exposed: WeighedDefect[] } & Omit<Trace, 'exposures'> {
+  const { exposures, cured, stopover } = traceDefects(catalogue, change);
   const isCured = (match: Match): boolean => includesDefect(cured, match);
   const weighed = exposures
-    .map((exposure) => ({ ...exposure, ...weigh(catalogue, change, exposure) }))
+    .map((exposure) => ({ ...exposure, ...weigh(catalogue, change, exposure, stopover) }))
     .toSorted((a, b) => consequences.indexOf(a.consequence) - consequences.indexOf(b.consequence))
     // What the last stage cures counts in an earlier stage only if the team has to act.
     .filter((each) => !isCured(each) || each.consequence === 'no-go' || each.consequence === 'workaround');
   const exposed = weighed.filter((each, index) => !includesDefect(weighed.slice(0, index), each));
-  return { exposed, cured: cured.filter((match) => !includesDefect(exposed, match)) };
+  return { exposed, cured: cured.filter((match) => !includesDefect(exposed, match)), stopover };
 }
 
 const includesDefect = (matches: readonly Match[], { defect }: Match): boolean =>
   matches.some((each) => each.defect === defect);
 
+/** Takes the newest stopover with the fewest serious defects. Certain ones count before possible ones. */
+function traceDefects(catalogue: TeamCatalogue, change: Change): Trace {
+  const count = ({ exposures }: Trace, isCounted: (match: Match) => boolean): number =>
+    new Set(exposures.filter(isCounted).map(({ defect }) => defect)).size;
+  const isPossible = ({ defect }: Match): boolean => isSerious(defect);
+  const traces = catalogue.listStopovers(change.route).map((each) => traceStages(catalogue, change, each));
+  const [best] = traces
+    .toReversed()
+    .toSorted(
+      (a, b) =>
+        count(a, isSeriousForSetup) - count(b, isSeriousForSetup) ||
+        count(a, isPossible) - count(b, isPossible),
+    );
+  return best ?? traceStages(catalogue, change, undefined);
+}
+
 /** The cluster runs for days between two stages, so the defects of each stage count. */
-function traceDefects(
+function traceStages(
   catalogue: TeamCatalogue,
   { route, before, after }: Change,
-): { exposures: Exposure[]; cured: Match[] } {
-  const stages = listStages(route);
+  stopover: string | undefined,
+): Trace {
+  const stages = listStagesWith(route, stopover);
   const pass = (setup: DefectSetup, { kind, to }: Stage): DefectSetup =>
     kind === 'migration' ? migrateSetup(setup) : upgradeSetup(setup, to);
   const setups = [
@@ -81,10 +107,13 @@ function traceDefects(
     .flat()
     .toSorted(compareMatches)
     .map((match) => ({ ...match, isNew: !includesDefect(present, match) }));
-  return { exposures, cured: present.filter((match) => !includesDefect(final, match)) };
+  return { exposures, cured: present.filter((match) => !includesDefect(final, match)), stopover };
 }
 
-const isSeriousForSetup = (match: Match): boolean => isCertain(match) && isSerious(match.defect);
+export const isLeftToProvider = ({ provider }: TeamCatalogue, { defect }: Match): boolean =>
+  provider !== undefined && defect.workaround?.needsNodeAccess === true;
+
+export const isSeriousForSetup = (match: Match): boolean => isCertain(match) && isSerious(match.defect);
 
 const isNewWithoutWorkaround = (exposure: Exposure): boolean =>
   isSeriousForSetup(exposure) && exposure.isNew && exposure.defect.workaround === undefined;
@@ -93,14 +122,20 @@ function weigh(
   catalogue: TeamCatalogue,
   change: Change,
   exposure: Exposure,
+  stopover: string | undefined,
 ): Pick<WeighedDefect, 'consequence' | 'remedy'> {
   const { defect, isNew } = exposure;
   if (!isSerious(defect)) return { consequence: 'lesser' };
   if (!isCertain(exposure)) return { consequence: 'unknown' };
-  // No version of the brokers fixes a client, and the runbook changes none.
-  if (!isOfCluster(defect) && !isNew) return { consequence: 'none' };
-  const ofPatch = findPatch(catalogue, change, exposure);
+  const { from, to, mode } = change.route;
+  // No version of the brokers fixes a client. And a change of settings does not choose a version.
+  const keepsVersion = !isOfCluster(defect) || (from === to && mode !== 'zk-to-kraft');
+  if (keepsVersion && !isNew) return { consequence: 'none' };
+  // The stopover is already the best version that the operator allows.
+  const isOfStopover = isOfCluster(defect) && exposure.version === stopover;
+  const ofPatch = isOfStopover ? undefined : findPatch(catalogue, change, exposure);
   if (ofPatch !== undefined) return { consequence: 'no-go', remedy: ofPatch };
+  if (isLeftToProvider(catalogue, exposure)) return { consequence: 'none' };
   if (defect.workaround !== undefined) return { consequence: 'workaround' };
   const version = isNew ? findOtherRelease(catalogue, change) : undefined;
   return version ? { consequence: 'no-go', remedy: { version, replaces: 'to' } } : { consequence: 'none' };

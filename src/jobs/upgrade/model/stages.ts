@@ -38,6 +38,12 @@ export function listStages({ mode, from, to, via = from }: Route): Stage[] {
   return stages.filter((stage) => stage.kind === 'migration' || stage.from !== stage.to);
 }
 
+/** @param stopover a version on which the cluster has to stop during the last stage */
+export function listStagesWith(route: Route, stopover: string | undefined): Stage[] {
+  if (stopover === undefined) return listStages(route);
+  return [...listStages({ ...route, to: stopover }), { kind: 'upgrade', from: stopover, to: route.to }];
+}
+
 export const findStage = (route: Route, kind: Stage['kind']): Stage | undefined =>
   listStages(route).find((stage) => stage.kind === kind);
 

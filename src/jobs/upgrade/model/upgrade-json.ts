@@ -51,10 +51,12 @@ const knownDefect = defect.extend({
   consequence: z.enum(consequences),
   foundIn: z.string().describe('Such as "Kafka 4.4.0" or "Java client 3.9.1"'),
   fixedIn: z.string().optional().describe('The next release without it'),
+  plannedFix: z.string().optional().describe('If no release fixes it yet, the one that will'),
   harm: z.string(),
   likelihood: z.string(),
   isNew: z.boolean().describe('Whether only the change exposes the setup to it'),
   workaround: z.string().optional(),
+  isLeftToProvider: z.boolean().optional().describe('Whether only the provider can apply its workaround'),
   acceptedBecause: z.string().optional().describe('Why the project file accepts it'),
 });
 export type KnownDefect = z.output<typeof knownDefect>;
@@ -66,6 +68,7 @@ const knownDefects = z.object({
     .describe('The defects that may apply during or after the change, worst first'),
   cured: z.array(defect.extend({ isSerious: z.boolean() })),
   hasGaps: z.boolean().describe('Whether a version of Kafka or of a Java client could not be looked up'),
+  unchecked: texts.optional().describe('The defects that could not be looked up, as phrases'),
   questions: texts.describe('The traits that the project file should answer under "uses"'),
 });
 export type KnownDefects = z.output<typeof knownDefects>;

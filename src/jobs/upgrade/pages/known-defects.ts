@@ -11,7 +11,8 @@ import {
   type Text,
   tableSection,
 } from '../../../base/document/blocks.ts';
-import { joinWithAnd, pluralize } from '../../../base/text/words.ts';
+import { joinWithAnd, pluralize, shortenList } from '../../../base/text/words.ts';
+import type { Route } from '../model/stages.ts';
 import type { KnownDefect, UpgradeRequest } from '../model/upgrade-json.ts';
 import { findDefects, outlineRunbook } from '../runbook/outline.ts';
 
@@ -26,6 +27,24 @@ export const askAboutTraits = (traits: readonly string[]): Inline[] => [
   '.',
 ];
 
+export const listIds = (ids: readonly string[]): string =>
+  ids.length > 2 ? shortenList(ids.join(', '), 2) : joinWithAnd(ids);
+
+export const nameSerious = (ids: readonly string[]): string =>
+  `the serious ${ids.length > 1 ? 'defects' : 'defect'} ${listIds(ids)}`;
+
+/** @param ids the defects whose workarounds need access to the nodes */
+export function referToProvider(provider: string, { mode }: Route, ids: readonly string[]): string | false {
+  const tasks = [
+    mode === 'zk-to-kraft' && 'migrate the cluster to KRaft',
+    ids.length > 0 && `work around ${listIds(ids)}`,
+  ].filter((task) => task !== false);
+  return (
+    tasks.length > 0 &&
+    `${provider} operates your nodes, so only it can ${tasks.join(', and ')}. Ask your provider whether and how it does that.`
+  );
+}
+
 /**
  * The serious defects, for the terminal and for the first page.
  * @param options.hasLesser fills the list with the lesser defects that the change brings
@@ -37,7 +56,8 @@ export function summarizeDefects(
 ): Content {
   const defects = findDefects(request);
   if (defects === undefined) return undefined;
-  const { exposed, cured, questions, date, hasGaps } = defects;
+  const { exposed, cured, questions, date, hasGaps, unchecked = ['some versions'] } = defects;
+  const manager = request.configuration?.managedBy;
   const isWorthNaming = ({ consequence, isNew, harm, likelihood, onlyWith }: KnownDefect): boolean =>
     consequence === 'lesser'
       ? hasLesser && isNew && harm !== 'other' && likelihood !== 'rare' && onlyWith === undefined
@@ -51,16 +71,26 @@ export function summarizeDefects(
       : [
           `Your files do not show whether you use ${[...new Set(unknown.map(({ onlyWith }) => onlyWith))].join('; or ')}.`,
         ];
+  const ofProvider = exposed.filter(
+    ({ isLeftToProvider, consequence }) => isLeftToProvider && !['unknown', 'lesser'].includes(consequence),
+  );
   const others = exposed.length - shown.length;
   return section(
     defectsTitle,
     !hasSerious &&
-      `No serious defect is known for your setup${hasGaps ? ', but some versions were not checked' : ''}.`,
+      `No serious defect is known for your setup${hasGaps ? `, but ${joinWithAnd(unchecked)} were not checked` : ''}.`,
     list(
       shown.map(
         (defect) => `${defect.id} (${defect.foundIn}): ${defect.effect} ${describeAction(defect, request)}`,
       ),
     ),
+    manager !== undefined &&
+      manager !== 'Strimzi' &&
+      referToProvider(
+        manager,
+        request,
+        ofProvider.map(({ id }) => id),
+      ),
     unknown.length > 0 &&
       paragraph(
         `${pluralize(unknown.length, `${shown.length > 0 ? 'further ' : ''}serious defect`)} may apply. `,
@@ -71,14 +101,22 @@ export function summarizeDefects(
 }
 
 function describeAction(defect: KnownDefect, request: UpgradeRequest): string {
-  const { consequence, workaround, fixedIn, acceptedBecause } = defect;
-  const fix = fixedIn === undefined ? 'No release fixes it yet.' : `Version ${fixedIn} fixes it.`;
+  const { consequence, workaround, acceptedBecause } = defect;
   if (acceptedBecause !== undefined) return `Your project file accepts this: ${acceptedBecause}.`;
-  if (consequence === 'no-go') return 'This is a reason for the No-go.';
   if (consequence === 'lesser') return 'It is not rated as serious.';
-  if (consequence !== 'workaround') return [fix, workaround].filter(Boolean).join(' ');
-  const step = outlineRunbook(request).find(({ id }) => id === 'workarounds');
-  return `Workaround${step ? ` (step ${step.number} of the runbook)` : ''}: ${workaround}`;
+  const step = consequence === 'workaround' && outlineRunbook(request).find(({ id }) => id === 'workarounds');
+  const sentences = [
+    consequence === 'no-go' ? 'This is a reason for the No-go.' : `It is serious, ${describeFix(defect)}.`,
+    workaround && `Workaround${step ? ` (step ${step.number} of the runbook)` : ''}: ${workaround}`,
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+function describeFix({ fixedIn, plannedFix }: KnownDefect): string {
+  if (fixedIn !== undefined) return `and version ${fixedIn} fixes it`;
+  return plannedFix
+    ? `and its fix is in ${plannedFix}, which is not released yet`
+    : 'and no release fixes it yet';
 }
 
 const linkTicket = (id: string): Text =>

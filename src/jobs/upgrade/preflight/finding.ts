@@ -16,6 +16,8 @@ export interface Upgrade {
   mode: Mode;
   /** At the start, if it is older than `from`. */
   oldMetadataVersion?: string | undefined;
+  /** The best of the versions of `listStopovers`, by their known defects. */
+  stopover?: string | undefined;
 }
 
 /** Whether an upgrade of a KRaft cluster ends with a new metadata version. A patch has none. */

@@ -11,39 +11,80 @@ import {
   supportsZooKeeper,
 } from '../../../kafka/setup/strimzi/releases.ts';
 import { compareVersions, getRelease } from '../../../model/cluster/mode.ts';
-import { listStages, type Stage } from '../model/stages.ts';
+import { listStages, type Route, type Stage } from '../model/stages.ts';
 import type { Inspection, SetupProblem, Upgrade } from './finding.ts';
 
 const releases = Object.keys(strimziReleases);
 const kafkaVersions = [...new Set(Object.values(strimziReleases).flat())].sort(compareVersions);
 const names = ['operator-version'];
 
+/** The operator has to change before a stage. Without `next`, no release can run that stage. */
+interface OperatorUpgrade {
+  stage: Stage;
+  current: string;
+  next: string | undefined;
+}
+
+interface OperatorPlan {
+  upgrades: OperatorUpgrade[];
+  /** The team's release, if its files show it. */
+  reported?: string | undefined;
+  /** Why it is not known whether the operator has to change. */
+  doubt?: string;
+}
+
 export function checkOperatorVersion(files: SetupFiles, upgrade: Upgrade): Inspection {
-  if (findManager(files) !== 'Strimzi') return { findings: [], notChecked: [] };
-  const leaveUnchecked = (reason: string): Inspection => ({
-    findings: [],
-    notChecked: [{ subject: `whether your Strimzi operator supports Kafka ${upgrade.to}`, reason }],
+  const { upgrades, reported, doubt } = planOperator(files, upgrade);
+  const findings = upgrades.map(({ stage, current, next }, index): SetupProblem => {
+    if (next === undefined) return describeUnsupported(stage);
+    const ofToday = reported
+      ? `your Strimzi ${reported}`
+      : `a Strimzi release that supports your Kafka ${getRelease(upgrade.from)}`;
+    const task =
+      stage.kind === 'migration' ? `migrate to KRaft on Kafka ${stage.to}` : `run Kafka ${stage.to}`;
+    const when = upgrade.mode === 'zk-to-kraft' && stage.kind === 'upgrade' ? 'after the migration, ' : '';
+    return {
+      names,
+      severity: 'required',
+      problem: `${index === 0 ? ofToday : `Strimzi ${current}`} cannot ${task}`,
+      remedy: when + describeOperatorUpgrade(current, next, stage, upgrade.stopover),
+    };
   });
+  const { stopover, to } = upgrade;
+  const gaps = [
+    doubt !== undefined && { subject: `whether your Strimzi operator supports Kafka ${to}`, reason: doubt },
+    stopover !== undefined && {
+      subject: `the stop on Kafka ${stopover}`,
+      reason: `its known defects count, but the rehearsal goes directly to ${to}`,
+    },
+  ];
+  return { findings, notChecked: gaps.filter((gap) => gap !== false) };
+}
+
+/** @returns the versions of Kafka, oldest first, on one of which the cluster has to stop for the v1 API */
+export const listStopovers = (files: SetupFiles, route: Route): string[] =>
+  planOperator(files, route).upgrades.flatMap(({ stage, current, next }) =>
+    next !== undefined && needsApiConversion(current, next) ? listBridgeVersions(current, stage) : [],
+  );
+
+function planOperator(files: SetupFiles, route: Route): OperatorPlan {
+  if (findManager(files) !== 'Strimzi') return { upgrades: [] };
   const { operator } = findRealState(files);
   // A newer operator that has never succeeded leaves the version of its predecessor in the status.
   const reported = operator?.notReady === undefined ? operator?.version : undefined;
   const candidates =
-    reported === undefined ? listCandidates(upgrade) : releases.filter((each) => each === reported);
-  if (candidates.length === 0 || compareVersions(upgrade.to, kafkaVersions.at(-1)!) > 0)
-    return leaveUnchecked(`kafka-chaos knows only Strimzi ${releases[0]} to ${releases.at(-1)}`);
-  const stages = listStages(upgrade);
+    reported === undefined ? listCandidates(route) : releases.filter((each) => each === reported);
+  if (candidates.length === 0 || compareVersions(route.to, kafkaVersions.at(-1)!) > 0)
+    return { upgrades: [], doubt: `kafka-chaos knows only Strimzi ${releases[0]} to ${releases.at(-1)}` };
+  const stages = listStages(route);
   const able = candidates.filter((release) => stages.every((stage) => canRun(release, stage)));
-  if (able.length === candidates.length) return { findings: [], notChecked: [] };
-  if (able.length > 0)
-    return leaveUnchecked(`it must be Strimzi ${joinWithOr(able)}, but your files do not show its version`);
-  const subject = reported
-    ? `your Strimzi ${reported}`
-    : `a Strimzi release that supports your Kafka ${getRelease(upgrade.from)}`;
-  return { findings: planOperatorUpgrades(candidates.at(-1)!, subject, stages), notChecked: [] };
+  if (able.length === 0) return { upgrades: listOperatorUpgrades(candidates.at(-1)!, stages), reported };
+  const doubt = `it must be Strimzi ${joinWithOr(able)}, but your files do not show its version`;
+  return { upgrades: [], ...(able.length < candidates.length && { doubt }) };
 }
 
 /** The releases that can be running the cluster today. `--from` need not have its exact patch. */
-const listCandidates = ({ from, mode }: Upgrade): string[] =>
+const listCandidates = ({ from, mode }: Route): string[] =>
   releases.filter(
     (release) =>
       strimziReleases[release]!.some((each) => getRelease(each) === getRelease(from)) &&
@@ -60,32 +101,28 @@ function canRun(release: string, { kind, to }: Stage): boolean {
 }
 
 /** Each stage begins with the operator that the stage before it has needed. */
-function planOperatorUpgrades(
-  first: string,
-  subjectOfFirst: string,
-  stages: readonly Stage[],
-): SetupProblem[] {
-  const findings: SetupProblem[] = [];
-  let current = first;
-  for (const stage of stages) {
-    if (canRun(current, stage)) continue;
-    const subject = current === first ? subjectOfFirst : `Strimzi ${current}`;
-    const task =
-      stage.kind === 'migration' ? `migrate to KRaft on Kafka ${stage.to}` : `run Kafka ${stage.to}`;
-    const able = releases.slice(releases.indexOf(current)).filter((release) => canRun(release, stage));
-    const direct = able.filter((release) => !needsApiConversion(current, release));
-    const best = direct.length > 0 ? direct : able;
-    const next = best.findLast((release) => supportsKafka(release, stage.from)) ?? best[0];
-    if (next === undefined) return [...findings, describeUnsupported(stage)];
-    const when = stage !== stages[0] && stage.kind === 'upgrade' ? 'after the migration, ' : '';
-    const remedy = when + describeOperatorUpgrade(current, next, stage);
-    findings.push({ names, severity: 'required', problem: `${subject} cannot ${task}`, remedy });
-    current = next;
-  }
-  return findings;
+function listOperatorUpgrades(current: string, [stage, ...later]: readonly Stage[]): OperatorUpgrade[] {
+  if (stage === undefined) return [];
+  if (canRun(current, stage)) return listOperatorUpgrades(current, later);
+  const able = releases.slice(releases.indexOf(current)).filter((release) => canRun(release, stage));
+  const direct = able.filter((release) => !needsApiConversion(current, release));
+  const best = direct.length > 0 ? direct : able;
+  const next = best.findLast((release) => supportsKafka(release, stage.from)) ?? best[0];
+  return [{ stage, current, next }, ...(next === undefined ? [] : listOperatorUpgrades(next, later))];
 }
 
-function describeOperatorUpgrade(current: string, next: string, stage: Stage): string {
+/** The release with which the resources are converted to the v1 API. */
+const findBridge = (current: string): string =>
+  hasV1Api(current) ? current : releases.findLast((each) => !needsApiConversion(current, each))!;
+
+/** @returns no version if Kafka can keep its own during the conversion */
+function listBridgeVersions(current: string, { from, to }: Stage): string[] {
+  const bridge = findBridge(current);
+  if (bridge === current || supportsKafka(bridge, from)) return [];
+  return strimziReleases[bridge]!.filter((each) => compareVersions(each, to) < 0);
+}
+
+function describeOperatorUpgrade(current: string, next: string, stage: Stage, stopover?: string): string {
   const { kind, from, to } = stage;
   if (!needsApiConversion(current, next)) {
     const order = supportsKafka(next, from)
@@ -93,12 +130,8 @@ function describeOperatorUpgrade(current: string, next: string, stage: Stage): s
       : `; it does not support Kafka ${from}, so change spec.kafka.version to ${to} at the same time`;
     return `upgrade the operator to Strimzi ${next}${order}`;
   }
-  const bridge = hasV1Api(current)
-    ? current
-    : releases.findLast((each) => !needsApiConversion(current, each))!;
-  const via = supportsKafka(bridge, from)
-    ? from
-    : strimziReleases[bridge]!.findLast((each) => compareVersions(each, to) < 0)!;
+  const bridge = findBridge(current);
+  const via = stopover ?? listBridgeVersions(current, stage).at(-1) ?? from;
   const first = bridge === current ? '' : `first upgrade to Strimzi ${bridge} with Kafka ${via}, then `;
   return `${first}convert your resources to the v1 API, and then ${describeOperatorUpgrade(next, next, { ...stage, from: via })}`;
 }

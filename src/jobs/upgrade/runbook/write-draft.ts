@@ -1,4 +1,6 @@
-import { join } from 'node:path';
+import { existsSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { EnvironmentError } from '../../../base/errors.ts';
 import { resultsFolder } from '../../../base/installation.ts';
 import type { Say } from '../../../base/say.ts';
 import { shortenPath } from '../../../base/shorten-path.ts';
@@ -7,11 +9,21 @@ import type { Rehearsal } from '../checks/rehearsal.ts';
 import type { UpgradeRequest } from '../model/upgrade-json.ts';
 import { writeRunbook, writeRunbookFiles } from './runbook.ts';
 
-/** The folder of `--out` has to stay empty for the rehearsal. */
-export const draftFolder = join(resultsFolder, 'upgrade-dry-run');
+/** Next to the results of the rehearsal, because the folder of `--out` has to stay empty for them. */
+export const findDraftFolder = (out?: string): string =>
+  `${resolve(out ?? join(resultsFolder, 'upgrade'))}-dry-run`;
+
+/** A rehearsal never leaves only a runbook. */
+const hasOtherFiles = (folder: string): boolean =>
+  existsSync(folder) && readdirSync(folder).some((name) => !/^(runbook)?\./.test(name));
 
 /** Writes the runbook of a dry run, in place of that of the last one. */
-export function writeDraft(request: UpgradeRequest, isNoGo: boolean, say: Say): void {
+export function writeDraft(
+  request: UpgradeRequest,
+  { isNoGo, out }: { isNoGo: boolean; out: string | undefined },
+  say: Say,
+): void {
+  const folder = findDraftFolder(out);
   const rehearsal: Rehearsal = {
     request,
     verdict: isNoGo ? 'no-go' : 'inconclusive',
@@ -22,6 +34,10 @@ export function writeDraft(request: UpgradeRequest, isNoGo: boolean, say: Say): 
     otherAttempts: [],
     command: undefined,
   };
-  if (tryToWrite(() => writeRunbookFiles(draftFolder, writeRunbook(rehearsal, { isDraft: true })), say))
-    say(`wrote the runbook, marked as not rehearsed, to ${shortenPath(join(draftFolder, 'runbook.html'))}`);
+  const write = (): void => {
+    if (hasOtherFiles(folder)) throw new EnvironmentError(`${shortenPath(folder)} has other results`);
+    writeRunbookFiles(folder, writeRunbook(rehearsal, { isDraft: true }));
+  };
+  if (tryToWrite(write, say))
+    say(`wrote the runbook, marked as not rehearsed, to ${shortenPath(join(folder, 'runbook.html'))}`);
 }

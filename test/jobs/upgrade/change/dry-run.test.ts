@@ -1,9 +1,9 @@
 /** What a dry run says about a team's own change, without any Kafka image. */
-import { readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { resultsFolder } from '../../../../src/base/installation.ts';
-import { draftFolder } from '../../../../src/jobs/upgrade/runbook/write-draft.ts';
+import { findDraftFolder } from '../../../../src/jobs/upgrade/runbook/write-draft.ts';
 import { execute } from '../../../entry/commands/execute.ts';
 import { printTopics } from '../../../session/risks/files.ts';
 import { createFolder } from '../../init/folder.ts';
@@ -39,9 +39,28 @@ async function dryRun(line: string, files: Record<string, File>) {
   const options = Object.keys(files).flatMap((name) => [`--${name}`, name]);
   const { status, stdout, stderr } = await execute(['upgrade', ...line.split(' '), ...options, '--dry-run']);
   process.chdir(home);
-  const readRunbook = () => readFileSync(join(draftFolder, 'runbook.md'), 'utf8');
+  const readRunbook = () => readFileSync(join(findDraftFolder(), 'runbook.md'), 'utf8');
   return { status, text: `${stdout} ${stderr}`.replaceAll(/\s+/g, ' '), readRunbook };
 }
+
+describe('a dry run with --out', () => {
+  const run = (out: string) => dryRun(`--from 3.9.2 --to 4.2.2 --out ${out}/`, {});
+
+  test('ends with a verdict, and leaves the folder to the rehearsal', async () => {
+    const out = join(createFolder({}), 'out');
+    expect((await run(out)).text).toContain('no reason for a No-go');
+    expect([existsSync(out), existsSync(`${out}-dry-run/runbook.md`)]).toEqual([false, true]);
+  });
+
+  test('keeps the runbook of a rehearsal', async () => {
+    const folder = createFolder({ 'a-dry-run/runbook.md': 'real', 'a-dry-run/suite.json': '{}' });
+    expect(await run(join(folder, 'a'))).toMatchObject({
+      status: 0,
+      text: expect.stringContaining('has other results'),
+    });
+    expect(readFileSync(join(folder, 'a-dry-run/runbook.md'), 'utf8')).toBe('real');
+  });
+});
 
 const protocol = 'inter.broker.protocol.version';
 const listSteps = (runbook: string) => runbook.match(/(?<=^## Step \d+: ).*/gm);

@@ -164,6 +164,28 @@ describe('a serious defect', () => {
     expect(find(team, 17507)).toMatchObject({ consequence: 'none', isNew: false });
   });
 
+  const withRetention = { ...zk, to: '3.7.1', brokers: 'log.retention.hours=720', ...transactional };
+  const print = ({ request }: ReturnType<typeof check>): string =>
+    formatPreflight(request, request.configuration!).replaceAll(/\s+/g, ' ');
+
+  test('that the team has already does not stop a change of settings', () => {
+    const checked = check({ ...withRetention, from: '3.7.1' });
+    expect(checked.findings).toMatchObject([{ severity: 'optional' }]);
+    expect(print(checked)).toContain('It is serious, and version 3.7.2 fixes it. Workaround: Set your');
+  });
+
+  test('that is a no-go has its name in the finding, and its workaround in the list', () => {
+    const checked = check({ ...withRetention, from: '3.6.2' });
+    expect(checked.findings[0]!.problem).toContain('KAFKA-17584');
+    expect(print(checked)).toContain('No-go. Workaround: Set your');
+  });
+
+  test('may hide in the versions that are named as not checked', () => {
+    const uses = { transactions: false, mirrormaker: false, 'dynamic-quorum': false };
+    const checked = check({ from: '3.9.2', to: '4.3.2', client: 'java', uses });
+    expect(print(checked)).toContain('your Java clients were not checked');
+  });
+
   test('of a client does not stop the upgrade of the brokers', () => {
     const team = { from: '3.9.2', to: '4.2.2', client: 'java:3.9.1', clientFile: 'compression.type=lz4' };
     expect(find(team, 19479)).toMatchObject({ consequence: 'none', fixedIn: '3.9.2' });

@@ -14,7 +14,8 @@ function weigh(to: string, defects: Defect[]) {
   const setup = { version: '4.1.2', mode: 'kraft', traits: {} } as const;
   const change = { route: { mode: 'kraft', from: '4.1.2', to }, before: setup, after: setup } as const;
   const catalogue = readCatalogue();
-  const [first] = weighDefects({ ...catalogue, offered: catalogue.releases, defects }, change).exposed;
+  const team = { offered: catalogue.releases, listStopovers: () => [], provider: undefined };
+  const [first] = weighDefects({ ...catalogue, ...team, defects }, change).exposed;
   return [first?.consequence, first?.remedy?.version];
 }
 
