@@ -39,5 +39,5 @@ export function writeDraft(
     writeRunbookFiles(folder, writeRunbook(rehearsal, { isDraft: true }));
   };
   if (tryToWrite(write, say))
-    say(`wrote the runbook, marked as not rehearsed, to ${shortenPath(join(folder, 'runbook.html'))}`);
+    say(`wrote a draft of the runbook to ${shortenPath(join(folder, 'runbook.html'))}`);
 }
