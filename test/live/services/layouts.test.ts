@@ -33,7 +33,7 @@ ${volumes}`),
     [
       'worker.py',
       'consumer.close()',
-      '$&; logging.warning("closing"); time.sleep(4); logging.warning("closed")',
+      'logging.warning("closing"); $&; time.sleep(4); logging.warning("closed")',
     ],
   );
   const out = resultsFolder();
