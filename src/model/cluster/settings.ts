@@ -278,3 +278,7 @@ export function findExceededLimit(value: string, validValues: string): string | 
   if (Number(value) < Number(least)) return least;
   return Number(value) > Number(most) ? most : undefined;
 }
+
+/** The name of the topic setting for which a broker setting is the default. */
+export const toTopicKey = (key: string): string =>
+  key === 'message.max.bytes' ? 'max.message.bytes' : key.replace(/^log\.(cleaner\.)?/, '');

@@ -12,7 +12,7 @@ import { splitByRole } from '../../model/cluster/client-timeouts.ts';
 import type { ClientRole } from '../../model/cluster/libraries/library.ts';
 import { splitNames } from '../../model/cluster/listeners.ts';
 import { compareVersions } from '../../model/cluster/mode.ts';
-import { parseSettings, type Settings } from '../../model/cluster/settings.ts';
+import { parseSettings, type Settings, toTopicKey } from '../../model/cluster/settings.ts';
 import { hasRole, parseClients, type TeamClient } from '../../model/cluster/team-client.ts';
 import { tieredStorageKey } from '../../model/cluster/tiered-storage.ts';
 import type { KnownSettings } from '../../model/defects/conditions.ts';
@@ -105,9 +105,7 @@ const hideUnresolved = (settings: Properties): KnownSettings => ({
 
 /** The brokers' defaults under the names that they have in a topic. */
 function inheritSettings(broker: KnownSettings): KnownSettings {
-  const rename = (key: string): string =>
-    key === 'message.max.bytes' ? 'max.message.bytes' : key.replace(/^log\.(cleaner\.)?/, '');
-  return Object.fromEntries(Object.entries(broker).map(([key, value]) => [rename(key), value]));
+  return Object.fromEntries(Object.entries(broker).map(([key, value]) => [toTopicKey(key), value]));
 }
 
 /** The first release that offers each trait. */

@@ -3,11 +3,9 @@
 import type { Gap } from '../../../base/gap.ts';
 import type { TopicSpec } from '../../../kafka/requests/topics.ts';
 import type { SetupFiles } from '../../../kafka/setup/read-setup.ts';
+import { toTopicKey } from '../../../model/cluster/settings.ts';
 import { listNames } from '../preflight/finding.ts';
 import { omitKeys } from '../preflight/parser-input.ts';
-
-const toTopicKey = (key: string): string =>
-  key === 'message.max.bytes' ? 'max.message.bytes' : key.replace(/^log\.(cleaner\.)?/, '');
 
 /** Kafka sets these when it creates an internal topic. */
 const isSetByKafka = (topic: string, key: string): boolean =>

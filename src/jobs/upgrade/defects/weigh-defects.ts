@@ -25,7 +25,7 @@ export interface TeamCatalogue extends Catalogue {
   provider: string | undefined;
 }
 
-/** Both setups have the present version and mode. The route says what becomes of those. */
+/** `before` and `after` both have today's Kafka version and mode. `route` has the new version and mode. */
 export interface Change {
   route: Route;
   before: DefectSetup;
